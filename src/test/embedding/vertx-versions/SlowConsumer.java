@@ -19,10 +19,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.stream.IntStream;
 
-/**
- * A verticle with a node, which takes 50 ms for each message. The line "send" on its input sends 400
- * messages, and any other line redeploys it.
- */
+/// A verticle with a node, which takes 50 ms for each message. The line "send" on its input sends 400
+/// messages, and any other line redeploys it.
 public class SlowConsumer extends VerticleBase {
 
   private final Path data;

@@ -5,7 +5,7 @@ import dev.parley.crypto.UnusableKeyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Tries both kinds of persistent storage. It is run with a heap that is too small for scrypt. */
+/// Tries both kinds of persistent storage. It is run with a heap that is too small for scrypt.
 public class SmallHeap {
   public static void main(String[] args) throws Exception {
     Path directory = Files.createDirectory(Path.of(args[0]));

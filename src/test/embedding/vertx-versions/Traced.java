@@ -13,7 +13,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.tracing.opentelemetry.OpenTelemetryTracingFactory;
 import java.util.Collection;
 
-/** Serves a node on its own port and below /chat/, and prints each span as a line of JSON. */
+/// Serves a node on its own port and below /chat/, and prints each span as a line of JSON.
 public class Traced {
   public static void main(String[] args) {
     SdkTracerProvider spans =

@@ -11,7 +11,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 
-/** Sends a message to one node, and prints it when the other node has committed it. */
+/// Sends a message to one node, and prints it when the other node has committed it.
 public class TwoNodes {
   public static void main(String[] args) {
     Vertx vertx = Vertx.vertx();

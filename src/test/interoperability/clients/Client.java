@@ -7,7 +7,7 @@ import org.openapitools.client.model.MessageRequest;
 import org.openapitools.client.model.MessagesPage;
 import org.openapitools.client.model.Status;
 
-/** A client made by openapi-generator: it sends, lists and pages. */
+/// A client made by openapi-generator: it sends, lists and pages.
 final class Client {
 
   private static final String PEER = "0xdbd8465d4ef4a1c9727f61443cd22046e3a8665d";

@@ -11,10 +11,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** An HTTP proxy that wants a password, and knows a name that DNS does not know. */
+/// An HTTP proxy that wants a password, and knows a name that DNS does not know.
 public final class ConnectProxy {
 
-  /** The proxy finds this name at 127.0.0.1, and refuses all others. */
+  /// The proxy finds this name at 127.0.0.1, and refuses all others.
   public static final String NAME = "chat.invalid";
 
   public static final String LOGIN = "ann:s%40cret";
@@ -26,7 +26,7 @@ public final class ConnectProxy {
   private final NetClient client;
   private final int port;
 
-  /** It ends with its Vert.x. */
+  /// It ends with its Vert.x.
   public ConnectProxy(Vertx vertx) {
     client = vertx.createNetClient();
     port =
@@ -34,12 +34,12 @@ public final class ConnectProxy {
             .actualPort();
   }
 
-  /** The value for HTTPS_PROXY; the login may be empty. */
+  /// The value for HTTPS_PROXY; the login may be empty.
   public String url(String login) {
     return "http://" + (login.isEmpty() ? "" : login + "@") + "127.0.0.1:" + port;
   }
 
-  /** The targets of the tunnels that it has opened. */
+  /// The targets of the tunnels that it has opened.
   public List<String> tunnels() {
     return tunnels;
   }

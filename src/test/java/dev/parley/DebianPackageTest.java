@@ -20,10 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The real dpkg and debconf install the package into a directory. The program is a dummy, and so
- * are the commands that need root. {@code src/test/deployment/debian/run} tests the real ones.
- */
+/// The real dpkg and debconf install the package into a directory. The program is a dummy, and so
+/// are the commands that need root. `src/test/deployment/debian/run` tests the real ones.
 @Tag("release")
 class DebianPackageTest {
 
@@ -31,7 +29,7 @@ class DebianPackageTest {
   private static final List<String> NEED_ROOT =
       List.of("useradd", "chown", "systemctl", "deb-systemd-helper", "deb-systemd-invoke");
 
-  /** Logs its call with the version of the installed program. */
+  /// Logs its call with the version of the installed program.
   private static final String DUMMY =
       """
       #!/bin/sh
@@ -43,7 +41,7 @@ class DebianPackageTest {
   private static final String DPKG =
       "dpkg --root=$DPKG_ROOT --log=/dev/null --force-not-root,script-chrootless,depends,bad-path ";
 
-  /** As dpkg-reconfigure does it, which works only for root. */
+  /// As dpkg-reconfigure does it, which works only for root.
   private static final String RECONFIGURE =
       "echo FSET parley/domain seen false | debconf-communicate && DEBCONF_RECONFIGURE=1"
           + " $DPKG_ROOT/var/lib/dpkg/info/parley.postinst configure 1.0";

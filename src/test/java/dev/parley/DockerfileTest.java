@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The image is built from all files that the build reads. No Docker engine is needed. */
+/// The image is built from all files that the build reads. No Docker engine is needed.
 @Tag("slow")
 class DockerfileTest {
 
@@ -20,7 +20,7 @@ class DockerfileTest {
       Pattern.compile(
           "<resource>\\s*<directory>([^<]+)</directory>(?:<includes><include>([^<*]+)</include>)?");
 
-  /** The image is built without tests. */
+  /// The image is built without tests.
   private static final Pattern SOURCE =
       Pattern.compile("\\b(src|conf)/(?!security|test/)[\\w./-]+");
 
@@ -79,7 +79,7 @@ class DockerfileTest {
     return Path.of(resource.group(1), file == null ? "" : file).normalize();
   }
 
-  /** The files and directories that Maven finds at the same path as in the source code. */
+  /// The files and directories that Maven finds at the same path as in the source code.
   private static List<Path> copiedBeforeMaven() throws IOException {
     List<Path> copied = new ArrayList<>();
     for (String line : Files.readAllLines(Path.of("conf/Dockerfile"))) {

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The pages for people: their links lead somewhere, and they say what the software does. */
+/// The pages for people: their links lead somewhere, and they say what the software does.
 class DocsTest {
 
   private static final Path DOCS = Path.of("src/main/resources/docs");
@@ -95,7 +95,7 @@ class DocsTest {
     assertThat(brokenHelpLinks(links)).isEmpty();
   }
 
-  /** Those of the links, such as {@code /docs/run/backup#backup-and-restore}, that lead nowhere. */
+  /// Those of the links, such as `/docs/run/backup#backup-and-restore`, that lead nowhere.
   private static List<String> brokenHelpLinks(List<String> links) throws IOException {
     List<String> broken = new ArrayList<>();
     for (String link : links) {
@@ -207,7 +207,7 @@ class DocsTest {
     assertThat(text("reference/limits")).contains("encrypted group 1 000", "2 GiB", "256 bytes");
   }
 
-  /** A page as people read it. */
+  /// A page as people read it.
   private static String text(String name) {
     return PAGES.stream()
         .filter(page -> page.name().equals(name))
@@ -314,7 +314,7 @@ class DocsTest {
     return Message.dialog(peer, 0, fields.getString("text"), Bytes.EMPTY, signed);
   }
 
-  /** The hex digits of the code block that follows a sentence, without its remarks. */
+  /// The hex digits of the code block that follows a sentence, without its remarks.
   private static String hexOf(String page, String sentence) {
     int begin = page.indexOf("```\n", page.indexOf(sentence)) + 4;
     String block = page.substring(begin, page.indexOf("```", begin));

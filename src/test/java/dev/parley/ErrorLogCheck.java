@@ -12,18 +12,16 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.slf4j.LoggerFactory;
 
-/** Fails a test that logs an ERROR, unless {@link ExpectedErrors} allows it. */
+/// Fails a test that logs an ERROR, unless [ExpectedErrors] allows it.
 public final class ErrorLogCheck implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
 
   private static final int MAX_ERRORS = 1_000;
 
-  /** The errors of one test class that have not been checked yet. */
+  /// The errors of one test class that have not been checked yet.
   private record Unchecked(BlockingQueue<String> errors) {}
 
-  /**
-   * Initializes SLF4J before test classes run in parallel. While one thread initializes it, the
-   * others get substitute loggers, which cannot be cast to those of Logback.
-   */
+  /// Initializes SLF4J before test classes run in parallel. While one thread initializes it, the
+  /// others get substitute loggers, which cannot be cast to those of Logback.
   public ErrorLogCheck() {
     LoggerFactory.getILoggerFactory();
   }

@@ -13,15 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * The part of the chart's check that needs no Helm. {@code src/test/deployment/helm/run} does the
- * rest.
- */
+/// The part of the chart's check that needs no Helm. `src/test/deployment/helm/run` does the rest.
 class HelmChartTest {
 
   private static final Pattern VARIABLE = Pattern.compile("PARLEY_[A-Z0-9_]+(?=\"|\\R)");
 
-  /** A node does not start with an unknown variable. */
+  /// A node does not start with an unknown variable.
   @Test
   void every_variable_of_the_pods_is_a_setting() throws IOException {
     JsonNode settings = new TomlMapper().readTree(Files.readString(Path.of("conf/node.toml")));

@@ -65,11 +65,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The Java snippets of the documentation compile, run, and print what their comments say. Only
- * their ports and directories are replaced. Whole programs are run by {@code ExamplesIT}, and tests
- * by {@code VertxVersionsIT}.
- */
+/// The Java snippets of the documentation compile, run, and print what their comments say. Only
+/// their ports and directories are replaced. Whole programs are run by `ExamplesIT`, and tests by
+/// `VertxVersionsIT`.
 @Tag("slow")
 public class JavaExamplesTest {
 
@@ -87,10 +85,8 @@ public class JavaExamplesTest {
   private static final Pattern KEY_FILE = Pattern.compile("Account.open\\(Path.of\\(\"(.+?)\"");
   private static final String LOGIN = "login";
 
-  /**
-   * Continues the guide's login. A thief's request is in flight while Anna logs out everywhere and
-   * logs in again; only then is it passed on to the chat.
-   */
+  /// Continues the guide's login. A thief's request is in flight while Anna logs out everywhere and
+  /// logs in again; only then is it passed on to the chat.
   private static final String LOGIN_ROUTES =
       """
       Promise<Void> loggedInAgain = Promise.promise();
@@ -142,7 +138,7 @@ public class JavaExamplesTest {
   private static ClientTestNode node;
   private static URLClassLoader compiled;
 
-  /** The variables that a snippet may use without declaring them. */
+  /// The variables that a snippet may use without declaring them.
   public abstract static class Given {
 
     protected final Vertx vertx = Vertx.vertx();
@@ -154,7 +150,7 @@ public class JavaExamplesTest {
 
     protected final JsonObject settings = isolated(new JsonObject());
 
-    /** A user who has published a key. */
+    /// A user who has published a key.
     protected final Address friend;
 
     protected final Recipient toFriend;
@@ -172,7 +168,7 @@ public class JavaExamplesTest {
       toFriend = new Recipient.Peer(friend);
     }
 
-    /** The same settings with free ports, and a directory of their own. */
+    /// The same settings with free ports, and a directory of their own.
     protected final JsonObject isolated(JsonObject json) {
       ParleyOptions.fromJson(json);
       return json.copy()
@@ -196,7 +192,7 @@ public class JavaExamplesTest {
           .await();
     }
 
-    /** Creates the directory, and the key file that the snippet opens. */
+    /// Creates the directory, and the key file that the snippet opens.
     private void createFiles(Snippet snippet) throws IOException {
       Files.createDirectories(home);
       Matcher opened = KEY_FILE.matcher(snippet.code());
@@ -278,9 +274,7 @@ public class JavaExamplesTest {
     return snippets;
   }
 
-  /**
-   * A snippet that uses a {@code ChatHost} continues, or is an excerpt of, the one that creates it.
-   */
+  /// A snippet that uses a `ChatHost` continues, or is an excerpt of, the one that creates it.
   private static String withContext(String page, String code) throws IOException {
     String first = blocks(HOST_PAGE, "java").findFirst().orElseThrow();
     if (code.contains("ChatHost.create(")) {
@@ -378,7 +372,7 @@ public class JavaExamplesTest {
         .map(HttpResponse::statusCode);
   }
 
-  /** The guide says itself that direct sessions are internal. */
+  /// The guide says itself that direct sessions are internal.
   @Test
   void the_snippets_use_only_the_stable_api() {
     List<JavaClass> snippets =

@@ -12,7 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 
-/** A server that stands in for a node, and observes how long a client keeps an idle connection. */
+/// A server that stands in for a node, and observes how long a client keeps an idle connection.
 public final class KeepAliveProbe implements AutoCloseable {
 
   private static final String RESPONSE = "HTTP/1.1 204 No Content\r\n\r\n";
@@ -28,7 +28,7 @@ public final class KeepAliveProbe implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getLocalPort());
   }
 
-  /** Responds to one GET, and fails unless the client closes before a node's idle timeout. */
+  /// Responds to one GET, and fails unless the client closes before a node's idle timeout.
   public void assertClientClosesFirst() throws IOException {
     try (Socket connection = server.accept()) {
       connection.setSoTimeout((int) HttpLimits.defaults().idle().toMillis());

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each package uses only the packages below it that are listed here. */
+/// Each package uses only the packages below it that are listed here.
 @TestInstance(Lifecycle.PER_CLASS)
 class LayersTest {
 
@@ -47,10 +47,8 @@ class LayersTest {
   private static final String HTTP =
       HTTP_ENDPOINTS + " node.http node.push node.turn node.monitoring node.site";
 
-  /**
-   * Each layer, with those that it may use beside the four of {@code base}. A layer is a package
-   * with those of its sub-packages that are not listed here.
-   */
+  /// Each layer, with those that it may use beside the four of `base`. A layer is a package with
+  /// those of its sub-packages that are not listed here.
   private static final Map<String, String> LAYERS =
       Map.ofEntries(
           Map.entry("base", ""),
@@ -107,13 +105,11 @@ class LayersTest {
                   + " compat.direct cli.shell cli.load"
                   + " cli.demos"));
 
-  /** These packages only group layers, and have no classes. */
+  /// These packages only group layers, and have no classes.
   private static final Set<String> GROUPS = Set.of("compat");
 
-  /**
-   * Sub-packages, lowest first. Each uses only those before it, and not the package that contains
-   * them.
-   */
+  /// Sub-packages, lowest first. Each uses only those before it, and not the package that contains
+  /// them.
   private static final Map<String, String> SUB_LAYERS =
       Map.ofEntries(
           Map.entry(
@@ -122,7 +118,7 @@ class LayersTest {
           Map.entry("compat.demos", "proof bus mail server client"),
           Map.entry("cli", "shell load key api link chat bot node network direct demos bench"));
 
-  /** Not static: it is large, and would slow down the garbage collection of all later tests. */
+  /// Not static: it is large, and would slow down the garbage collection of all later tests.
   private final JavaClasses classes =
       new ClassFileImporter()
           .withImportOption(location -> !location.contains("/test-classes/"))
@@ -165,7 +161,7 @@ class LayersTest {
     }
   }
 
-  /** The API in the top package forms one layer with the three packages that implement it. */
+  /// The API in the top package forms one layer with the three packages that implement it.
   @Test
   void the_sub_packages_of_the_client_use_only_those_below_them() {
     List<String> allowed = new ArrayList<>();
@@ -227,7 +223,7 @@ class LayersTest {
         .check(classes);
   }
 
-  /** Else a command could show what blocking hides, or read a message by rules of its own. */
+  /// Else a command could show what blocking hides, or read a message by rules of its own.
   @Test
   void the_command_line_reads_messages_only_through_the_chat_client() {
     Map<Class<?>, Set<String>> decided =
@@ -258,7 +254,7 @@ class LayersTest {
                 .exists());
   }
 
-  /** NullAway checks only the packages with this annotation. */
+  /// NullAway checks only the packages with this annotation.
   @Test
   void every_package_is_null_marked() {
     assertThat(classes.stream().map(JavaClass::getPackage).distinct())
@@ -294,7 +290,7 @@ class LayersTest {
         .check(classes);
   }
 
-  /** Not databind: loading it would slow down the start of every command. */
+  /// Not databind: loading it would slow down the start of every command.
   @Test
   void protocol_needs_only_the_jdk_and_the_streaming_api_of_jackson() {
     String core = "com.fasterxml.jackson.core..";
@@ -369,7 +365,7 @@ class LayersTest {
     return DescribedPredicate.describe("are in " + layers, one -> layers.contains(layerOf(one)));
   }
 
-  /** The innermost listed package around a class, or an empty string if there is none. */
+  /// The innermost listed package around a class, or an empty string if there is none.
   private static String layerOf(JavaClass one) {
     String name = one.getPackageName().replace(ROOT, "");
     while (!name.isEmpty() && !LAYERS.containsKey(name) && !GROUPS.contains(name)) {

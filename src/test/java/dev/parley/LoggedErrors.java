@@ -11,15 +11,14 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
-/**
- * Routes each ERROR in the log to the test that caused it. Tests run in parallel in one JVM, so the
- * receiver is thread-local, and the threads of a node inherit it from the test that started them.
- */
+/// Routes each ERROR in the log to the test that caused it. Tests run in parallel in one JVM, so
+/// the receiver is thread-local, and the threads of a node inherit it from the test that started
+/// them.
 public final class LoggedErrors {
 
   private static final Pattern ERROR_LINE = Pattern.compile("^\\S+ ERROR |\"level\":\"ERROR\"");
 
-  /** These libraries log an ERROR when the other side of a connection misbehaves or disappears. */
+  /// These libraries log an ERROR when the other side of a connection misbehaves or disappears.
   private static final Pattern TRANSPORT_LOGGER =
       Pattern.compile(
           "(io\\.vertx\\.core\\.(net|http)|io\\.netty|org\\.infinispan|org\\.jgroups)\\..*");
@@ -35,12 +34,12 @@ public final class LoggedErrors {
 
   private LoggedErrors() {}
 
-  /** Sets the receiver for the current thread, and for all threads that it starts from now on. */
+  /// Sets the receiver for the current thread, and for all threads that it starts from now on.
   public static void sendTo(Consumer<String> receiver) {
     RECEIVER.set(receiver);
   }
 
-  /** Reports the errors in the log of another process. */
+  /// Reports the errors in the log of another process.
   public static void scan(String log) {
     log.lines().filter(ERROR_LINE.asPredicate()).forEach(LoggedErrors::report);
   }
@@ -52,7 +51,7 @@ public final class LoggedErrors {
     }
   }
 
-  /** Attaches itself again when a command under test resets the logging configuration. */
+  /// Attaches itself again when a command under test resets the logging configuration.
   private static final class ErrorAppender extends AppenderBase<ILoggingEvent>
       implements LoggerContextListener {
 

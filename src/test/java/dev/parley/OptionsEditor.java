@@ -6,12 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Copies options with changed fields, where the main code has no {@code with} method for them. */
+/// Copies options with changed fields, where the main code has no `with` method for them.
 public final class OptionsEditor {
 
   private OptionsEditor() {}
 
-  /** A copy of a record: {@code OptionsEditor.with(limits, "first", 1, "second", 2)}. */
+  /// A copy of a record: `OptionsEditor.with(limits, "first", 1, "second", 2)`.
   public static <R extends Record> R with(R record, Object... namesAndValues) {
     Map<String, Object> values = components(record);
     for (int i = 0; i < namesAndValues.length; i += 2) {

@@ -39,10 +39,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Parameters of withers are named as the components that they change. */
+/// Parameters of withers are named as the components that they change.
 class OptionsTest {
 
-  /** All records of options, with those inside of others. */
+  /// All records of options, with those inside of others.
   static List<Record> options() {
     Path path = Path.of("data");
     Map<Class<?>, Record> found = new LinkedHashMap<>();
@@ -120,7 +120,7 @@ class OptionsTest {
     }
   }
 
-  /** Those whose parameters are components, and not what one is made of. */
+  /// Those whose parameters are components, and not what one is made of.
   private static List<Method> withers(Class<?> type) {
     Map<String, Class<?>> components =
         Stream.of(type.isRecord() ? type.getRecordComponents() : new RecordComponent[0])
@@ -134,7 +134,7 @@ class OptionsTest {
         .toList();
   }
 
-  /** Another value that the constructors accept; the same one where that takes knowledge. */
+  /// Another value that the constructors accept; the same one where that takes knowledge.
   private static Object other(Object value) {
     if (value instanceof Integer number) {
       return number == 1 ? 2 : number - 1;

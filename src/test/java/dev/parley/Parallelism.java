@@ -6,10 +6,8 @@ import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.support.hierarchical.ParallelExecutionConfiguration;
 import org.junit.platform.engine.support.hierarchical.ParallelExecutionConfigurationStrategy;
 
-/**
- * How many test classes run at once: two more than there are cores, since many tests wait. JUnit's
- * own strategy for that has no upper limit, which the shared heap needs.
- */
+/// How many test classes run at once: two more than there are cores, since many tests wait. JUnit's
+/// own strategy for that has no upper limit, which the shared heap needs.
 public final class Parallelism
     implements ParallelExecutionConfigurationStrategy, ParallelExecutionConfiguration {
 

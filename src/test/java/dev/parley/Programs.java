@@ -15,15 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds and runs other programs for tests. */
+/// Finds and runs other programs for tests.
 public final class Programs {
 
   private Programs() {}
 
-  /**
-   * Runs a program and returns its output, which also goes to the test's report as it comes. If it
-   * fails, the test fails with that output.
-   */
+  /// Runs a program and returns its output, which also goes to the test's report as it comes. If it
+  /// fails, the test fails with that output.
   public static String run(ProcessBuilder program) throws IOException, InterruptedException {
     Process process = program.redirectErrorStream(true).redirectOutput(Redirect.PIPE).start();
     try (InputStream printed = process.getInputStream()) {
@@ -42,15 +40,13 @@ public final class Programs {
     }
   }
 
-  /** Sends a signal such as {@code INT}. It uses the shell, since some systems have no kill. */
+  /// Sends a signal such as `INT`. It uses the shell, since some systems have no kill.
   public static void signal(Process process, String name) throws IOException, InterruptedException {
     run(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()));
   }
 
-  /**
-   * Lets a program react to Ctrl+C. A shell starts a background job with SIGINT ignored, and all
-   * its processes inherit that. Only GNU's env can undo it; elsewhere the program stays as it is.
-   */
+  /// Lets a program react to Ctrl+C. A shell starts a background job with SIGINT ignored, and all
+  /// its processes inherit that. Only GNU's env can undo it; elsewhere the program stays as it is.
   public static ProcessBuilder interruptible(ProcessBuilder program) throws IOException {
     List<String> reset = List.of("env", "--default-signal=INT");
     ProcessBuilder trial = new ProcessBuilder(reset);
@@ -60,14 +56,14 @@ public final class Programs {
     return program.command(Stream.concat(reset.stream(), program.command().stream()).toList());
   }
 
-  /** Skips the test unless all these programs are on the path. With {@code CI=true} it fails. */
+  /// Skips the test unless all these programs are on the path. With `CI=true` it fails.
   public static void assumeInstalled(String... names) {
     for (String name : names) {
       assumeInstalled(find(name).isPresent(), "there is no " + name + " on the path");
     }
   }
 
-  /** The same for a program that the test has looked for itself. */
+  /// The same for a program that the test has looked for itself.
   public static void assumeInstalled(boolean isInstalled, String problem) {
     if (!isInstalled && "true".equals(System.getenv("CI"))) {
       throw new AssertionError(problem);
@@ -75,7 +71,7 @@ public final class Programs {
     assumeTrue(isInstalled, problem);
   }
 
-  /** The path of Chromium. Its headless shell is preferred, which takes half the CPU. */
+  /// The path of Chromium. Its headless shell is preferred, which takes half the CPU.
   public static String headlessChromium() {
     Optional<String> found =
         find("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");

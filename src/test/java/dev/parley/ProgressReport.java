@@ -15,13 +15,11 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
-/**
- * Prints each failure and each skip at once, the number of finished classes now and then, and the
- * slowest classes at the end. The scripts in {@code .ci} collect these lines for their summaries.
- */
+/// Prints each failure and each skip at once, the number of finished classes now and then, and the
+/// slowest classes at the end. The scripts in `.ci` collect these lines for their summaries.
 public final class ProgressReport implements TestExecutionListener {
 
-  /** Maven redirects {@code System.err} to a file. */
+  /// Maven redirects `System.err` to a file.
   static final PrintStream CONSOLE =
       new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
 
@@ -78,7 +76,7 @@ public final class ProgressReport implements TestExecutionListener {
     }
   }
 
-  /** Returns the message on one line, with the innermost places in Parley and its tests. */
+  /// Returns the message on one line, with the innermost places in Parley and its tests.
   private static String summary(Throwable failure) {
     String places =
         Stream.of(failure.getStackTrace())

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the types and members that are marked as stable, or as a preview. */
+/// Finds the types and members that are marked as stable, or as a preview.
 public final class StableApi {
 
   private static final Path SOURCES = Path.of("src/main/java");
@@ -22,7 +22,7 @@ public final class StableApi {
 
   private StableApi() {}
 
-  /** The types that carry the mark, ordered by name. */
+  /// The types that carry the mark, ordered by name.
   public static List<Class<?>> markedTypes() {
     List<Class<?>> types = new ArrayList<>();
     try (Stream<Path> files = Files.walk(SOURCES)) {
@@ -40,7 +40,7 @@ public final class StableApi {
     return types;
   }
 
-  /** Whether a type carries the mark, or is a stable member of one that does. */
+  /// Whether a type carries the mark, or is a stable member of one that does.
   public static boolean contains(Class<?> type) {
     Class<?> outer = type.getDeclaringClass();
     return Modifier.isPublic(type.getModifiers())
@@ -51,13 +51,13 @@ public final class StableApi {
     return type.isAnnotationPresent(Stable.class) || type.isAnnotationPresent(Preview.class);
   }
 
-  /** Returns the public members of a stable type, all of which are stable. */
+  /// Returns the public members of a stable type, all of which are stable.
   public static <M extends Member> Stream<M> stable(M[] members) {
     return Stream.of(members)
         .filter(member -> Modifier.isPublic(member.getModifiers()) && !member.isSynthetic());
   }
 
-  /** Returns a stable type and its stable nested types. */
+  /// Returns a stable type and its stable nested types.
   public static Stream<Class<?>> withNested(Class<?> type) {
     return Stream.concat(
         Stream.of(type),

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A program can use the stable API without touching anything internal. */
+/// A program can use the stable API without touching anything internal.
 class StableApiTest {
 
   private static final Path PAGE = Path.of("src/main/resources/docs/reference/java-api.md");
@@ -35,7 +35,7 @@ class StableApiTest {
           "(java|io\\.micrometer|io\\.vertx|io\\.reactivex\\.rxjava3)(?!.*\\.(impl|internal)\\.).*");
   private static final Pattern CODE = Pattern.compile("`([\\w.]+)`");
 
-  /** Records that are complete by definition, and so will never gain a component. */
+  /// Records that are complete by definition, and so will never gain a component.
   private static final Set<Class<?>> COMPLETE_RECORDS =
       Set.of(
           Recipient.Peer.class,
@@ -74,7 +74,7 @@ class StableApiTest {
     assertThat(leaks).isEmpty();
   }
 
-  /** A new field would break the callers of a constructor, and the patterns of a record. */
+  /// A new field would break the callers of a constructor, and the patterns of a record.
   @Test
   void only_complete_records_exceptions_and_verticles_have_public_constructors() {
     List<Class<?>> constructible =
@@ -113,7 +113,7 @@ class StableApiTest {
     assertThat(marked).extracting(Class::getName).containsExactlyInAnyOrderElementsOf(listed);
   }
 
-  /** The declarations of a type and its stable members, with the full names of all types. */
+  /// The declarations of a type and its stable members, with the full names of all types.
   private static Stream<String> signatures(Class<?> type) {
     return Stream.of(
             Stream.ofNullable(type.getGenericSuperclass()).map(Type::getTypeName),

@@ -8,19 +8,19 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
 
-/** The error messages of the operating system, which are in the language of the locale. */
+/// The error messages of the operating system, which are in the language of the locale.
 public final class SystemMessages {
 
   private SystemMessages() {}
 
-  /** Returns the device that fails every write. Skips the test on a system without it. */
+  /// Returns the device that fails every write. Skips the test on a system without it.
   public static File fullDevice() {
     File device = new File("/dev/full");
     assumeTrue(device.exists(), "needs /dev/full, which Linux has");
     return device;
   }
 
-  /** Returns what the system tells this process about a full disk. */
+  /// Returns what the system tells this process about a full disk.
   public static String diskFull() {
     try (OutputStream out = new FileOutputStream(fullDevice())) {
       out.write(0);
@@ -30,7 +30,7 @@ public final class SystemMessages {
     }
   }
 
-  /** Returns the environment that gives a process a locale. Skips the test if it is missing. */
+  /// Returns the environment that gives a process a locale. Skips the test if it is missing.
   public static Map<String, String> environmentOf(String locale)
       throws IOException, InterruptedException {
     Map<String, String> environment = Map.of("LC_ALL", locale, "LANGUAGE", "");

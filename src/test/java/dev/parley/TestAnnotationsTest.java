@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the annotations that the build relies on, since nothing else fails if one is missing. */
+/// Checks the annotations that the build relies on, since nothing else fails if one is missing.
 class TestAnnotationsTest {
 
   private static final Pattern TAG = Pattern.compile("@Tag\\(\"(.*?)\"");

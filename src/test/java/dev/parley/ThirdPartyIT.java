@@ -18,13 +18,13 @@ import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The licences of what others wrote and the finished jar contains. */
+/// The licences of what others wrote and the finished jar contains.
 @Tag("slow")
 class ThirdPartyIT {
 
   private static final Path JAR = Path.of(System.getProperty("parley.jar", "target/parley.jar"));
 
-  /** One dependency: its licences, each in parentheses, then its name, coordinates and address. */
+  /// One dependency: its licences, each in parentheses, then its name, coordinates and address.
   private static final Pattern DEPENDENCY =
       Pattern.compile("^ +((?:\\([^()]+\\) )+).*\\((\\S+:\\S+:\\S+) - .*\\)$", Pattern.MULTILINE);
 

@@ -11,13 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The stacks that explain a timeout: that of the waiting thread, and those of the threads that it
- * may wait for. Idle threads and the threads of other tests are left out.
- */
+/// The stacks that explain a timeout: that of the waiting thread, and those of the threads that it
+/// may wait for. Idle threads and the threads of other tests are left out.
 final class ThreadDump {
 
-  /** The methods in which pools, event loops and the JVM's own threads wait for work. */
+  /// The methods in which pools, event loops and the JVM's own threads wait for work.
   private static final Pattern IDLE =
       Pattern.compile(
           "ThreadPoolExecutor\\.getTask|ForkJoinPool\\.awaitWork|EventExecutor\\.takeTask"
@@ -58,7 +56,7 @@ final class ThreadDump {
     return '"' + first.getThreadName() + "\" " + first.getThreadState() + owner + more + "\n";
   }
 
-  /** Ends where JUnit has called the test. */
+  /// Ends where JUnit has called the test.
   private static String stack(ThreadInfo thread) {
     return Stream.of(thread.getStackTrace())
         .takeWhile(frame -> !isOfJunit(frame) || frame.getClassName().contains(".api."))

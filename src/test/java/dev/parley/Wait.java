@@ -13,24 +13,22 @@ import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.EvaluatedCondition;
 import org.awaitility.core.TimeoutEvent;
 
-/**
- * The one way in which tests wait in real time. Simulations advance their virtual time instead. A
- * timeout prints a {@link ThreadDump} at once, before the test's cleanup ends those threads.
- */
+/// The one way in which tests wait in real time. Simulations advance their virtual time instead. A
+/// timeout prints a [ThreadDump] at once, before the test's cleanup ends those threads.
 public final class Wait {
 
-  /** Generous, since ten seconds can pass on a busy machine. */
+  /// Generous, since ten seconds can pass on a busy machine.
   public static final Duration LIMIT = Duration.ofMinutes(1);
 
-  /** Whether this is the gate, in which no wait may exceed {@link #LIMIT}. */
+  /// Whether this is the gate, in which no wait may exceed [#LIMIT].
   static final boolean IS_GATE = Boolean.getBoolean("parley.gate");
 
-  /** For bulk work, such as writing until a disk is full, and for fixtures that such tests use. */
+  /// For bulk work, such as writing until a disk is full, and for fixtures that such tests use.
   public static final Duration LONG = IS_GATE ? LIMIT : Duration.ofMinutes(5);
 
   private Wait() {}
 
-  /** Waits for a condition: {@code await().until(…)}. Polls at once, then every 10 to 100 ms. */
+  /// Waits for a condition: `await().until(…)`. Polls at once, then every 10 to 100 ms.
   public static ConditionFactory await() {
     return Awaitility.await()
         .atMost(LIMIT)
@@ -41,7 +39,7 @@ public final class Wait {
         .dontCatchUncaughtExceptions();
   }
 
-  /** The result of a future. Its failure is thrown as the cause of a CompletionException. */
+  /// The result of a future. Its failure is thrown as the cause of a CompletionException.
   public static <T> T await(Future<T> future) {
     return await(future, LIMIT);
   }
@@ -67,7 +65,7 @@ public final class Wait {
     }
   }
 
-  /** The failure of a future that must fail. */
+  /// The failure of a future that must fail.
   public static Throwable failure(Future<?> future) {
     try {
       throw new AssertionError("expected a failure, but got " + await(future));
@@ -76,7 +74,7 @@ public final class Wait {
     }
   }
 
-  /** Takes the next element of a queue. */
+  /// Takes the next element of a queue.
   public static <T> T next(BlockingQueue<T> queue) {
     try {
       T next = queue.poll(LIMIT.toMillis(), TimeUnit.MILLISECONDS);

@@ -13,21 +13,19 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
-/**
- * Ends the JVM when no test has started or finished for five minutes, or {@code
- * -Dparley.timeout=MINUTES}. So the other test classes finish before a hanging test is reported,
- * with a thread dump. JUnit's own timeout only interrupts, which stops neither a loop nor a
- * deadlock, and it leaves out constructors.
- *
- * <p>In the gate it also ends the JVM when a test has blocked for a minute in a call without a
- * timeout, such as a read from a socket.
- */
+/// Ends the JVM when no test has started or finished for five minutes, or
+/// `-Dparley.timeout=MINUTES`. So the other test classes finish before a hanging test is reported,
+/// with a thread dump. JUnit's own timeout only interrupts, which stops neither a loop nor a
+/// deadlock, and it leaves out constructors.
+///
+/// In the gate it also ends the JVM when a test has blocked for a minute in a call without a
+/// timeout, such as a read from a socket.
 public final class Watchdog implements TestExecutionListener {
 
   private final String minutes = System.getProperty("parley.timeout", "5");
   private final long timeoutNanos = (long) (Double.parseDouble(minutes) * 60e9);
 
-  /** The running tests and classes. */
+  /// The running tests and classes.
   private final Map<TestIdentifier, TestThread> running = new HashMap<>();
 
   private TestPlan plan;
@@ -90,10 +88,10 @@ public final class Watchdog implements TestExecutionListener {
     Runtime.getRuntime().halt(1);
   }
 
-  /** The thread of a test. It counts as blocked while it uses no CPU time. */
+  /// The thread of a test. It counts as blocked while it uses no CPU time.
   private static final class TestThread {
 
-    /** A {@link Wait} gets the time to fail by itself, which does not end the other tests. */
+    /// A [Wait] gets the time to fail by itself, which does not end the other tests.
     private static final long MAX_BLOCKED_NANOS = Wait.LIMIT.plusSeconds(5).toNanos();
 
     final Thread thread = Thread.currentThread();

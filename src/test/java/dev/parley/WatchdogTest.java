@@ -18,7 +18,7 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** What the console shows of a test that hangs. Each runs in a JVM of its own. */
+/// What the console shows of a test that hangs. Each runs in a JVM of its own.
 @Tag("slow")
 class WatchdogTest {
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The folders of the web client stay small enough to see at a glance what is in them. */
+/// The folders of the web client stay small enough to see at a glance what is in them.
 class WebFoldersTest {
 
   private static final Path SOURCES = Path.of("src/main/web/src");

@@ -3,7 +3,7 @@ package dev.parley.base;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Base58 with the Bitcoin alphabet, for identifiers of a few dozen bytes. */
+/// Base58 with the Bitcoin alphabet, for identifiers of a few dozen bytes.
 public final class Base58 {
 
   private static final String ALPHABET =
@@ -14,7 +14,7 @@ public final class Base58 {
 
   private Base58() {}
 
-  /** Encodes five digits at a time for speed: the signing string of every record needs Base58. */
+  /// Encodes five digits at a time for speed: the signing string of every record needs Base58.
   public static String encode(byte[] value) {
     int zeros = 0;
     while (zeros < value.length && value[zeros] == 0) {
@@ -38,7 +38,7 @@ public final class Base58 {
     return new String(text, at, text.length - at, StandardCharsets.ISO_8859_1);
   }
 
-  /** Splits the number into 32-bit words, most significant first. */
+  /// Splits the number into 32-bit words, most significant first.
   private static int[] words(byte[] value) {
     int[] words = new int[(value.length + 3) / 4];
     for (int i = 0; i < value.length; i++) {
@@ -48,7 +48,7 @@ public final class Base58 {
     return words;
   }
 
-  /** Divides in place by 58^5 and returns the remainder. */
+  /// Divides in place by 58^5 and returns the remainder.
   private static long divide(int[] words, int first) {
     long rest = 0;
     for (int i = first; i < words.length; i++) {
@@ -59,7 +59,7 @@ public final class Base58 {
     return rest;
   }
 
-  /** Decodes at most {@code maxLength} bytes. The limit bounds the quadratic cost. */
+  /// Decodes at most `maxLength` bytes. The limit bounds the quadratic cost.
   public static byte[] decode(String text, int maxLength) {
     if (text.length() > maxLength * 138 / 100 + 2) {
       throw new MalformedException("base58", "too long");

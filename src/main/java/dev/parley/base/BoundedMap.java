@@ -3,10 +3,8 @@ package dev.parley.base;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * An LRU map: when it is full, a new entry evicts the least recently used one. Iteration starts at
- * that entry. Reading changes the order, so do not read the map while iterating.
- */
+/// An LRU map: when it is full, a new entry evicts the least recently used one. Iteration starts at
+/// that entry. Reading changes the order, so do not read the map while iterating.
 public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
 
   private static final long serialVersionUID = 1;

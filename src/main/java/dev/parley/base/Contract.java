@@ -5,10 +5,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Tells NullAway how a method's result depends on its arguments. For example, {@code "null ->
- * false"} says that the argument is not null if the method returns true.
- */
+/// Tells NullAway how a method's result depends on its arguments. For example, `"null -> false"`
+/// says that the argument is not null if the method returns true.
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
 public @interface Contract {

@@ -3,7 +3,7 @@ package dev.parley.base;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** SHA-256 without the checked exception, since every Java has the algorithm. */
+/// SHA-256 without the checked exception, since every Java has the algorithm.
 public final class Digests {
 
   private Digests() {}

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses human-readable durations. */
+/// Parses human-readable durations.
 public final class Durations {
 
   private static final Pattern TIME = Pattern.compile("(\\d{1,9})\\s*(ms|s|m|min|h|d|w)");
 
   private Durations() {}
 
-  /** Reads a time such as 100ms, 30m or 14d. Throws {@link MalformedException}. */
+  /// Reads a time such as 100ms, 30m or 14d. Throws [MalformedException].
   public static Duration parse(String text) {
     Matcher time = TIME.matcher(text);
     if (!time.matches()) {

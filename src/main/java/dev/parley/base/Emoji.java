@@ -3,10 +3,8 @@ package dev.parley.base;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/**
- * Recognizes a single emoji by its structure. It uses fixed ranges instead of Unicode tables, so
- * that all client versions agree, even about newer emoji.
- */
+/// Recognizes a single emoji by its structure. It uses fixed ranges instead of Unicode tables, so
+/// that all client versions agree, even about newer emoji.
 public final class Emoji {
 
   public static final int MAX_BYTES = 64;
@@ -31,7 +29,7 @@ public final class Emoji {
         && ONE.matcher(text).matches();
   }
 
-  /** Removes the variation selectors, which keyboards add or leave out for the same emoji. */
+  /// Removes the variation selectors, which keyboards add or leave out for the same emoji.
   public static String withoutSelectors(String emoji) {
     return emoji.replace("\ufe0f", "");
   }

@@ -4,17 +4,17 @@ import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** HMAC, to derive a key or a password from a secret. */
+/// HMAC, to derive a key or a password from a secret.
 public final class Hmac {
 
   private Hmac() {}
 
-  /** Returns the 32-byte MAC of the concatenated {@code parts}. */
+  /// Returns the 32-byte MAC of the concatenated `parts`.
   public static byte[] sha256(byte[] key, byte[]... parts) {
     return mac("HmacSHA256", key, parts);
   }
 
-  /** Returns the 20-byte MAC, for protocols that require SHA-1. */
+  /// Returns the 20-byte MAC, for protocols that require SHA-1.
   public static byte[] sha1(byte[] key, byte[] message) {
     return mac("HmacSHA1", key, message);
   }

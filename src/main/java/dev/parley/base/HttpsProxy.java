@@ -14,25 +14,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The HTTP proxy through which a machine makes its HTTPS connections, as the environment variables
- * {@code HTTPS_PROXY} and {@code NO_PROXY} name it.
- *
- * @param host a name or an IP address, without brackets
- */
+/// The HTTP proxy through which a machine makes its HTTPS connections, as the environment variables
+/// `HTTPS_PROXY` and `NO_PROXY` name it.
+///
+/// @param host a name or an IP address, without brackets
 public record HttpsProxy(String host, int port, @Nullable String user, @Nullable String password) {
 
   private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
   private static final Pattern IP4 = Pattern.compile("(" + OCTET + "\\.){3}" + OCTET);
   private static final Pattern IP6 = Pattern.compile("[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*");
 
-  /**
-   * The proxy for an HTTPS server; none for this machine and for servers in {@code NO_PROXY}. No
-   * name is resolved.
-   *
-   * @throws MalformedException if the server needs the proxy, and {@code HTTPS_PROXY} cannot be
-   *     used
-   */
+  /// The proxy for an HTTPS server; none for this machine and for servers in `NO_PROXY`. No name is
+  /// resolved.
+  ///
+  /// @throws MalformedException if the server needs the proxy, and `HTTPS_PROXY` cannot be used
   public static Optional<HttpsProxy> forServer(
       String host, int port, Map<String, String> environment) {
     String url = variable("HTTPS_PROXY", environment);
@@ -47,16 +42,14 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
     return isDirect ? Optional.empty() : Optional.of(parse(url));
   }
 
-  /**
-   * Returns the proxy for an HTTPS URL from this process's environment; empty for other schemes.
-   */
+  /// Returns the proxy for an HTTPS URL from this process's environment; empty for other schemes.
   public static Optional<HttpsProxy> forUrl(URI url) {
     return "https".equals(url.getScheme())
         ? forServer(url.getHost(), url.getPort() < 0 ? 443 : url.getPort(), System.getenv())
         : Optional.empty();
   }
 
-  /** Reads a proxy variable. The lowercase name takes precedence, as in curl. */
+  /// Reads a proxy variable. The lowercase name takes precedence, as in curl.
   private static String variable(String name, Map<String, String> environment) {
     return Stream.of(name.toLowerCase(Locale.ROOT), name)
         .map(each -> environment.getOrDefault(each, "").strip())
@@ -65,7 +58,7 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
         .orElse("");
   }
 
-  /** Parses a proxy URL. Errors never quote the URL, since it may contain a password. */
+  /// Parses a proxy URL. Errors never quote the URL, since it may contain a password.
   private static HttpsProxy parse(String text) {
     URI url;
     try {
@@ -99,10 +92,8 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
     return new String(PercentEncoding.decode(text), StandardCharsets.UTF_8);
   }
 
-  /**
-   * Whether a server matches a {@code NO_PROXY} entry: {@code *}, a domain, an IP address or a CIDR
-   * block, with an optional port.
-   */
+  /// Whether a server matches a `NO_PROXY` entry: `*`, a domain, an IP address or a CIDR block,
+  /// with an optional port.
   private static boolean matches(String entry, String server, int port) {
     String suffix = ":" + port;
     boolean hasPort = entry.endsWith(suffix) && !IP6.matcher(entry).matches();
@@ -131,7 +122,7 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
     return new BigInteger(1, ip).xor(new BigInteger(1, first)).bitLength() <= free;
   }
 
-  /** The bytes of an IP address; null for any other text. */
+  /// The bytes of an IP address; null for any other text.
   private static byte @Nullable [] ip(String text) {
     boolean isIp6 = IP6.matcher(text).matches();
     if (!isIp6 && !IP4.matcher(text).matches()) {
@@ -149,7 +140,7 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
     return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
   }
 
-  /** The host and port, without the password. */
+  /// The host and port, without the password.
   @Override
   public String toString() {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;

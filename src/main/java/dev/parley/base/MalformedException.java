@@ -3,7 +3,7 @@ package dev.parley.base;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown for invalid external input. Cheap to throw: it has no stack trace. */
+/// Thrown for invalid external input. Cheap to throw: it has no stack trace.
 @Stable
 public final class MalformedException extends ParleyException {
 
@@ -17,20 +17,16 @@ public final class MalformedException extends ParleyException {
     this(null, message);
   }
 
-  /**
-   * Creates an exception for an invalid field.
-   *
-   * @param reason what is wrong with the field, as the end of a sentence that begins with the
-   *     field's name
-   */
+  /// Creates an exception for an invalid field.
+  ///
+  /// @param reason what is wrong with the field, as the end of a sentence that begins with the
+  ///   field's name
   public MalformedException(@Nullable String field, String reason) {
     super(printable(reason), null, false);
     this.field = field;
   }
 
-  /**
-   * Prevents log injection: a reason may quote the input, so it is truncated and kept on one line.
-   */
+  /// Prevents log injection: a reason may quote the input, so it is truncated and kept on one line.
   private static String printable(String reason) {
     String start = reason.length() > MAX_LENGTH ? reason.substring(0, MAX_LENGTH) : reason;
     for (int i = 0; i < start.length(); i++) {
@@ -41,7 +37,7 @@ public final class MalformedException extends ParleyException {
     return start;
   }
 
-  /** Returns the protocol's name of the invalid field; null if the input has no fields. */
+  /// Returns the protocol's name of the invalid field; null if the input has no fields.
   public @Nullable String field() {
     return field;
   }

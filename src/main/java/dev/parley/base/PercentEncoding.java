@@ -4,14 +4,14 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** The percent-encoding of URLs (RFC 3986). Unlike in a form, a plus sign is not a space. */
+/// The percent-encoding of URLs (RFC 3986). Unlike in a form, a plus sign is not a space.
 public final class PercentEncoding {
 
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
   private PercentEncoding() {}
 
-  /** Encodes every byte but letters, digits and {@code -._~}. */
+  /// Encodes every byte but letters, digits and `-._~`.
   public static String encode(byte[] bytes) {
     StringBuilder text = new StringBuilder();
     for (byte each : bytes) {

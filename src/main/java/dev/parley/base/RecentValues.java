@@ -5,14 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The last few distinct values that were added, each for a limited time. Thread-safe. */
+/// The last few distinct values that were added, each for a limited time. Thread-safe.
 public final class RecentValues<T> {
 
   private final int max;
   private final long lifetimeMs;
   private final InstantSource clock;
 
-  /** When each value was added; the oldest first. */
+  /// When each value was added; the oldest first.
   private final Map<T, Long> added = new LinkedHashMap<>();
 
   public RecentValues(int max, long lifetimeMs, InstantSource clock) {
@@ -29,7 +29,7 @@ public final class RecentValues<T> {
     }
   }
 
-  /** Returns the unexpired values, oldest first. */
+  /// Returns the unexpired values, oldest first.
   public synchronized List<T> list() {
     added.values().removeIf(ms -> Math.abs(clock.millis() - ms) > lifetimeMs);
     return List.copyOf(added.keySet());

@@ -18,7 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Files that only their owner can read. They are written atomically and synced to the disk. */
+/// Files that only their owner can read. They are written atomically and synced to the disk.
 public final class SecretFile {
 
   private static final Set<PosixFilePermission> OWNER_ONLY =
@@ -30,7 +30,7 @@ public final class SecretFile {
 
   private SecretFile() {}
 
-  /** Creates a file; throws {@link FileAlreadyExistsException} if it exists. */
+  /// Creates a file; throws [FileAlreadyExistsException] if it exists.
   public static void create(Path file, byte[] content) throws IOException {
     Path directory = requireNonNull(file.toAbsolutePath().getParent());
     if (!Files.isDirectory(directory)) {
@@ -46,12 +46,12 @@ public final class SecretFile {
     makeNameDurable(directory);
   }
 
-  /** Creates or replaces a file. The caller ensures that it has one writer at a time. */
+  /// Creates or replaces a file. The caller ensures that it has one writer at a time.
   public static void replace(Path file, byte[] content) throws IOException {
     replace(file, bytes(content));
   }
 
-  /** Atomically creates or replaces a file with streamed content. Requires a single writer. */
+  /// Atomically creates or replaces a file with streamed content. Requires a single writer.
   public static void replace(Path file, Content content) throws IOException {
     // The temporary file has a fixed name, so that crashes leave at most one behind.
     Path temporary = file.resolveSibling("." + file.getFileName() + ".new");
@@ -59,7 +59,7 @@ public final class SecretFile {
     replaceWith(createEmpty(temporary), file, content);
   }
 
-  /** Atomically replaces a file that may have concurrent writers. The last one to finish wins. */
+  /// Atomically replaces a file that may have concurrent writers. The last one to finish wins.
   public static void replaceConcurrently(Path file, Content content) throws IOException {
     Path temporary = createTemporary(file);
     // The temporary file has a random name, so no later writer would clean it up after Ctrl-C.
@@ -77,7 +77,7 @@ public final class SecretFile {
     makeNameDurable(requireNonNull(file.toAbsolutePath().getParent()));
   }
 
-  /** Creates a temporary file beside the target. On POSIX systems, only the owner can read it. */
+  /// Creates a temporary file beside the target. On POSIX systems, only the owner can read it.
   private static Path createTemporary(Path file) throws IOException {
     return Files.createTempFile(
         file.toAbsolutePath().getParent(), "." + file.getFileName(), ".new");
@@ -101,10 +101,8 @@ public final class SecretFile {
     }
   }
 
-  /**
-   * Gives a temporary file its final name by a hard link. Unlike a move, a link fails if the name
-   * exists, even in a race with another process.
-   */
+  /// Gives a temporary file its final name by a hard link. Unlike a move, a link fails if the name
+  /// exists, even in a race with another process.
   private static void publish(Path temporary, Path file) throws IOException {
     try {
       Files.createLink(file, temporary);
@@ -115,7 +113,7 @@ public final class SecretFile {
     }
   }
 
-  /** Syncs the directory, so that the file survives a power failure. */
+  /// Syncs the directory, so that the file survives a power failure.
   private static void makeNameDurable(Path directory) {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
@@ -134,7 +132,7 @@ public final class SecretFile {
     }
   }
 
-  /** Whether anybody but the owner may read or write the file, as far as the system can tell. */
+  /// Whether anybody but the owner may read or write the file, as far as the system can tell.
   public static boolean isOpenToOthers(Path file) throws IOException {
     return hasPermissions(file) && !OWNER_ONLY.containsAll(Files.getPosixFilePermissions(file));
   }

@@ -3,10 +3,8 @@ package dev.parley.base;
 import java.util.Random;
 import org.bouncycastle.crypto.params.KeyParameter;
 
-/**
- * SipHash-2-4 (Aumasson and Bernstein): a short hash for which nobody without the key can find
- * collisions. It gives Bouncy Castle's implementation a fixed key, and is immutable.
- */
+/// SipHash-2-4 (Aumasson and Bernstein): a short hash for which nobody without the key can find
+/// collisions. It gives Bouncy Castle's implementation a fixed key, and is immutable.
 public final class SipHash {
 
   public static final int KEY_LENGTH = 16;

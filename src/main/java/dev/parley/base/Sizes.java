@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads and formats numbers of bytes. */
+/// Reads and formats numbers of bytes.
 public final class Sizes {
 
   private static final Pattern SIZE =
@@ -15,7 +15,7 @@ public final class Sizes {
 
   private Sizes() {}
 
-  /** Reads a size such as 500MB, 1.5GB or 100MiB. Throws {@link MalformedException}. */
+  /// Reads a size such as 500MB, 1.5GB or 100MiB. Throws [MalformedException].
   public static long parse(String text) {
     Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
     if (size.matches()) {
@@ -29,7 +29,7 @@ public final class Sizes {
     throw new MalformedException("write a size such as 500MB or 2GB");
   }
 
-  /** Formats a size, such as {@code 38 GB} or {@code 1.2 MB}. */
+  /// Formats a size, such as `38 GB` or `1.2 MB`.
   public static String text(long bytes) {
     double scaled = bytes;
     int unit = 0;

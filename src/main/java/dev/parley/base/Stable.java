@@ -6,10 +6,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Marks a type that other programs may rely on, with its public members and nested types. A type
- * without this mark is internal, even if it is public.
- */
+/// Marks a type that other programs may rely on, with its public members and nested types. A type
+/// without this mark is internal, even if it is public.
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

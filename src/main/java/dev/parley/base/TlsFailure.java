@@ -9,12 +9,12 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Says in plain words why a client has refused the certificate of a server. */
+/// Says in plain words why a client has refused the certificate of a server.
 public final class TlsFailure {
 
   private TlsFailure() {}
 
-  /** Explains a TLS failure; empty if it is not about the certificate. */
+  /// Explains a TLS failure; empty if it is not about the certificate.
   public static Optional<String> explain(Throwable failure) {
     if (cause(failure, CertificateExpiredException.class) != null) {
       return Optional.of("the server's certificate has expired, by the clock of this machine");
@@ -42,7 +42,7 @@ public final class TlsFailure {
     return cause;
   }
 
-  /** Truncates and sanitizes an error message, which may quote an untrusted certificate. */
+  /// Truncates and sanitizes an error message, which may quote an untrusted certificate.
   private static String printable(String text) {
     return String.format(Locale.ROOT, "%.200s", text)
         .replaceAll("\\P{Print}", "?")

@@ -1,9 +1,7 @@
 package dev.parley.base;
 
-/**
- * A token bucket: allows a burst, and then a steady rate. The caller passes the time in
- * milliseconds, always from the same clock. Not thread-safe.
- */
+/// A token bucket: allows a burst, and then a steady rate. The caller passes the time in
+/// milliseconds, always from the same clock. Not thread-safe.
 public final class TokenBucket {
 
   private static final long MILLIS = 1_000;
@@ -11,9 +9,7 @@ public final class TokenBucket {
   private final long perSecond;
   private final long capacity;
 
-  /**
-   * The tokens in thousandths, so that no fraction is lost between two calls; negative is a debt.
-   */
+  /// The tokens in thousandths, so that no fraction is lost between two calls; negative is a debt.
   private long level;
 
   private long filledAt;
@@ -29,10 +25,8 @@ public final class TokenBucket {
     return tryTake(1, now);
   }
 
-  /**
-   * Takes tokens if there are enough. A full bucket also allows more tokens than its capacity, and
-   * goes into debt.
-   */
+  /// Takes tokens if there are enough. A full bucket also allows more tokens than its capacity, and
+  /// goes into debt.
   public boolean tryTake(int tokens, long now) {
     fill(now);
     if (level < Math.min(tokens * MILLIS, capacity)) {
@@ -42,16 +36,14 @@ public final class TokenBucket {
     return true;
   }
 
-  /**
-   * Takes tokens even if there are too few, and returns the milliseconds until the debt is repaid.
-   */
+  /// Takes tokens even if there are too few, and returns the milliseconds until the debt is repaid.
   public long takeInAdvance(int tokens, long now) {
     fill(now);
     level -= tokens * MILLIS;
     return level >= 0 ? 0 : (-level + perSecond - 1) / perSecond;
   }
 
-  /** Whether the bucket is full, and so equal to a new one. */
+  /// Whether the bucket is full, and so equal to a new one.
   public boolean isFull(long now) {
     fill(now);
     return level == capacity;

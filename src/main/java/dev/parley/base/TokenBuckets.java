@@ -1,6 +1,6 @@
 package dev.parley.base;
 
-/** One token bucket for each key. With too many keys, the least recently used one is evicted. */
+/// One token bucket for each key. With too many keys, the least recently used one is evicted.
 public final class TokenBuckets<K> {
 
   private final int perSecond;
@@ -13,7 +13,7 @@ public final class TokenBuckets<K> {
     this.buckets = new BoundedMap<>(maxKeys);
   }
 
-  /** Takes a token of the key's bucket if there is one; time is in milliseconds. */
+  /// Takes a token of the key's bucket if there is one; time is in milliseconds.
   public boolean tryTake(K key, long now) {
     return tryTake(key, 1, now);
   }
@@ -22,7 +22,7 @@ public final class TokenBuckets<K> {
     return bucketOf(key, now).tryTake(tokens, now);
   }
 
-  /** Takes tokens from the key's bucket unconditionally, going into debt if necessary. */
+  /// Takes tokens from the key's bucket unconditionally, going into debt if necessary.
   public void takeInAdvance(K key, int tokens, long now) {
     bucketOf(key, now).takeInAdvance(tokens, now);
   }
@@ -31,7 +31,7 @@ public final class TokenBuckets<K> {
     return buckets.computeIfAbsent(key, _ -> new TokenBucket(perSecond, burst, now));
   }
 
-  /** Removes full buckets, since they are equal to new ones. */
+  /// Removes full buckets, since they are equal to new ones.
   public void sweep(long now) {
     buckets.values().removeIf(bucket -> bucket.isFull(now));
   }

@@ -5,10 +5,8 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Strict UTF-8 conversion. It throws on invalid input, which the JDK's convenience methods silently
- * replace.
- */
+/// Strict UTF-8 conversion. It throws on invalid input, which the JDK's convenience methods
+/// silently replace.
 public final class Utf8 {
 
   private Utf8() {}
@@ -27,7 +25,7 @@ public final class Utf8 {
     }
   }
 
-  /** Throws unless the range is well-formed UTF-8. */
+  /// Throws unless the range is well-formed UTF-8.
   public static void check(byte[] bytes, int offset, int length, String field) {
     for (int i = offset; i < offset + length; i++) {
       if (bytes[i] < 0) {

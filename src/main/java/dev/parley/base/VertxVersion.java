@@ -8,21 +8,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks the version of Vert.x, which the application that embeds Parley chooses. It uses no class
- * of Vert.x, so that it works with every version.
- */
+/// Checks the version of Vert.x, which the application that embeds Parley chooses. It uses no class
+/// of Vert.x, so that it works with every version.
 public final class VertxVersion {
 
   private static final String RESOURCE = "META-INF/vertx/vertx-version.txt";
   private static final Pattern NUMBERS = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)");
 
-  /** Why Parley cannot run with the Vert.x on the class path; null if it can. */
+  /// Why Parley cannot run with the Vert.x on the class path; null if it can.
   public static final @Nullable String PROBLEM = problemWith(read());
 
   private VertxVersion() {}
 
-  /** An unknown version is accepted, since a repackaged application may have lost the resource. */
+  /// An unknown version is accepted, since a repackaged application may have lost the resource.
   static @Nullable String problemWith(String version) {
     Matcher numbers = NUMBERS.matcher(version);
     if (!numbers.lookingAt()) {

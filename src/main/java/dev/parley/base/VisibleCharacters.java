@@ -1,9 +1,7 @@
 package dev.parley.base;
 
-/**
- * The characters that are safe to display. Control characters, and characters that hide or reverse
- * text, could deceive a reader or send commands to a terminal.
- */
+/// The characters that are safe to display. Control characters, and characters that hide or reverse
+/// text, could deceive a reader or send commands to a terminal.
 public final class VisibleCharacters {
 
   private static final int ZERO_WIDTH_NON_JOINER = 0x200c;

@@ -1,4 +1,4 @@
-/** General-purpose building blocks: encodings, hashes, backoff, rate limiting and secret files. */
+/// General-purpose building blocks: encodings, hashes, backoff, rate limiting and secret files.
 @NullMarked
 package dev.parley.base;
 

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The reference of all commands and their options, with the texts of {@code --help}. */
+/// The reference of all commands and their options, with the texts of `--help`.
 final class CommandReference {
 
   private CommandReference() {}
@@ -66,7 +66,7 @@ final class CommandReference {
     markdown.append('\n');
   }
 
-  /** Converts picocli's format strings to text: {@code %n} is a line end, {@code %%} a percent. */
+  /// Converts picocli's format strings to text: `%n` is a line end, `%%` a percent.
   private static String text(String... lines) {
     String text = String.join(" ", lines).replace("%n", " ").replace("%%", "%");
     return Ansi.OFF.string(text).strip();

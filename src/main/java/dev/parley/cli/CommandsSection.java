@@ -2,10 +2,8 @@ package dev.parley.cli;
 
 import dev.parley.node.site.GeneratedSection;
 
-/**
- * The {@link CommandReference} in the documentation. Embedded nodes load this class too, so it must
- * load without the libraries of the command line.
- */
+/// The [CommandReference] in the documentation. Embedded nodes load this class too, so it must load
+/// without the libraries of the command line.
 public final class CommandsSection implements GeneratedSection {
 
   @Override

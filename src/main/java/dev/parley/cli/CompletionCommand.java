@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 
-/** {@code parley completion}: prints a shell completion script. */
+/// `parley completion`: prints a shell completion script.
 final class CompletionCommand extends Command implements Runnable {
 
   private static final String NAME = "parley";
@@ -38,7 +38,7 @@ final class CompletionCommand extends Command implements Runnable {
     out().flush();
   }
 
-  /** Picocli numbers its shell variables with the digits of the default locale. */
+  /// Picocli numbers its shell variables with the digits of the default locale.
   private static String withAsciiDigits(String script) {
     return Pattern.compile("\\p{Nd}")
         .matcher(script)

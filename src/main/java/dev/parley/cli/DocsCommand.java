@@ -8,7 +8,7 @@ import dev.parley.node.site.DocumentationFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** {@code parley docs}: writes the documentation as files. */
+/// `parley docs`: writes the documentation as files.
 final class DocsCommand extends Command implements Runnable {
 
   private final Argument<Path> directory =

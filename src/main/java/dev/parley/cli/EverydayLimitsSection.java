@@ -20,10 +20,8 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.records.Pieces;
 import java.util.Locale;
 
-/**
- * Generates the documentation's tables of user-facing limits. It is in this package because no
- * lower layer may depend on both the client and the store.
- */
+/// Generates the documentation's tables of user-facing limits. It is in this package because no
+/// lower layer may depend on both the client and the store.
 public final class EverydayLimitsSection implements GeneratedSection {
 
   @Override
@@ -147,7 +145,7 @@ public final class EverydayLimitsSection implements GeneratedSection {
     return String.format(Locale.ROOT, "%,d", count).replace(',', ' ');
   }
 
-  /** Formats a size in the largest unit that gives a whole number. */
+  /// Formats a size in the largest unit that gives a whole number.
   private static String size(long bytes) {
     String[] units = {"bytes", "KiB", "MiB", "GiB"};
     int unit = Math.min(Long.numberOfTrailingZeros(bytes) / 10, units.length - 1);

@@ -8,7 +8,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Writes the completion script for the fish shell. */
+/// Writes the completion script for the fish shell.
 final class FishCompletion {
 
   private final String program;
@@ -25,11 +25,9 @@ final class FishCompletion {
     return completion.script.toString();
   }
 
-  /**
-   * Adds the completions of a command.
-   *
-   * @param path the subcommand names that lead to the command
-   */
+  /// Adds the completions of a command.
+  ///
+  /// @param path the subcommand names that lead to the command
   private void add(CommandSpec command, List<String> path) {
     String here =
         path.stream()
@@ -71,7 +69,7 @@ final class FishCompletion {
     }
   }
 
-  /** Ends a line with the first line of the description, without picocli's variables. */
+  /// Ends a line with the first line of the description, without picocli's variables.
   private void describe(String... text) {
     if (text.length > 0) {
       String first = text[0].replaceFirst(",? [^,]*\\$\\{.*", "");

@@ -1,9 +1,7 @@
 package dev.parley.cli;
 
-/**
- * Checks the Java version and starts {@link Main}. Only this class is compiled for Java 8, so that
- * an old Java shows a clear error message.
- */
+/// Checks the Java version and starts [Main]. Only this class is compiled for Java 8, so that an
+/// old Java shows a clear error message.
 public final class Launcher {
 
   private static final int OLDEST = 25;
@@ -28,7 +26,7 @@ public final class Launcher {
         .invoke(null, (Object) args);
   }
 
-  /** Whether a Java version is supported. Versions with a dot, such as 1.8, predate Java 9. */
+  /// Whether a Java version is supported. Versions with a dot, such as 1.8, predate Java 9.
   static boolean isEnough(String version) {
     return version.indexOf('.') < 0 && Integer.parseInt(version) >= OLDEST;
   }

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine;
 
-/** The entry point of {@code parley}. Exits 0 on success, 2 on wrong usage, 1 on failure. */
+/// The entry point of `parley`. Exits 0 on success, 2 on wrong usage, 1 on failure.
 public final class Main {
 
   private static final String REPLACEMENT_CHARACTER = "\uFFFD";
@@ -67,10 +67,8 @@ public final class Main {
     return code;
   }
 
-  /**
-   * Whether Java has replaced bytes that it cannot decode, as it does with all but ASCII in the C
-   * locale. That would corrupt a message, and make different passphrases equal.
-   */
+  /// Whether Java has replaced bytes that it cannot decode, as it does with all but ASCII in the C
+  /// locale. That would corrupt a message, and make different passphrases equal.
   private static boolean hasUndecodedText(String[] words) {
     if (StandardCharsets.UTF_8.name().equals(System.getProperty("sun.jnu.encoding"))) {
       return false;

@@ -19,11 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A security provider for the read-only key store type {@code PEM}: a file of trusted certificates,
- * as Linux keeps them. Java has no such type, and the runtime of a release needs one to trust what
- * the system trusts. Only that runtime's {@code java.security} names this class.
- */
+/// A security provider for the read-only key store type `PEM`: a file of trusted certificates, as
+/// Linux keeps them. Java has no such type, and the runtime of a release needs one to trust what
+/// the system trusts. Only that runtime's `java.security` names this class.
 public final class PemTrustStore extends Provider {
 
   public PemTrustStore() {

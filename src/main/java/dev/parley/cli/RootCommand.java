@@ -36,10 +36,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** {@code parley}: the list of commands, and the options that all of them have. */
+/// `parley`: the list of commands, and the options that all of them have.
 final class RootCommand extends Command implements Runnable {
 
-  /** The top-level help. It is handwritten with shorter descriptions, to fit on one screen. */
+  /// The top-level help. It is handwritten with shorter descriptions, to fit on one screen.
   private static final String HELP =
       """
       Usage: parley COMMAND [OPTION]...
@@ -110,18 +110,18 @@ final class RootCommand extends Command implements Runnable {
     subcommand("version", VersionCommand::new);
   }
 
-  /** Prints the usage when no subcommand is given. */
+  /// Prints the usage when no subcommand is given.
   @Override
   public void run() {
     spec().commandLine().usage(out());
   }
 
-  /** Builds the command line with the commands that {@code words} name. */
+  /// Builds the command line with the commands that `words` name.
   static CommandLine commandLine(Terminal terminal, List<String> words) {
     return commandLine(terminal, words::contains);
   }
 
-  /** Builds the command line with all commands. */
+  /// Builds the command line with all commands.
   static CommandLine commandLine(Terminal terminal) {
     return commandLine(terminal, _ -> true);
   }

@@ -11,17 +11,15 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.ParseResult;
 
-/**
- * Initializes the process for a command and runs it. It loads only what the command needs, since
- * startup is most of the cost of a short command.
- */
+/// Initializes the process for a command and runs it. It loads only what the command needs, since
+/// startup is most of the cost of a short command.
 final class Startup implements IExecutionStrategy {
 
-  /** The commands that use no signatures, and {@code node}, which loads its libraries itself. */
+  /// The commands that use no signatures, and `node`, which loads its libraries itself.
   private static final Set<String> WITHOUT_SIGNATURES =
       Set.of("completion", "docs", "node", "version");
 
-  /** The commands of {@code chat} that verify many signatures. */
+  /// The commands of `chat` that verify many signatures.
   private static final Set<String> VERIFYING = Set.of("read", "events");
 
   private static final String VERTX_LOGGER = "vertx.logger-delegate-factory-class-name";
@@ -61,10 +59,8 @@ final class Startup implements IExecutionStrategy {
     }
   }
 
-  /**
-   * Loads the secp256k1 implementation. For only a few signatures, unpacking the native library
-   * costs more than it saves.
-   */
+  /// Loads the secp256k1 implementation. For only a few signatures, unpacking the native library
+  /// costs more than it saves.
   private static void loadSignatures(boolean few) {
     if (NativeLibraries.loadCachedSignatures()) {
       return;

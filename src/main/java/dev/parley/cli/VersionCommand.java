@@ -3,7 +3,7 @@ package dev.parley.cli;
 import dev.parley.cli.shell.Command;
 import dev.parley.node.Parley;
 
-/** {@code parley version}: prints the version, as in p2p-chat. */
+/// `parley version`: prints the version, as in p2p-chat.
 final class VersionCommand extends Command implements Runnable {
 
   VersionCommand() {

@@ -1,4 +1,4 @@
-/** The entry point of the command line. Each subpackage implements one group of commands. */
+/// The entry point of the command line. Each subpackage implements one group of commands.
 @NullMarked
 package dev.parley.cli;
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An error response of the node. */
+/// An error response of the node.
 @Stable
 public final class ApiException extends ParleyException {
 
@@ -59,29 +59,29 @@ public final class ApiException extends ParleyException {
     return status;
   }
 
-  /** Returns the stable error code of the API; empty if something other than a node responded. */
+  /// Returns the stable error code of the API; empty if something other than a node responded.
   public String code() {
     return code;
   }
 
-  /** Returns whether a failure is an error response with this code. */
+  /// Returns whether a failure is an error response with this code.
   public static boolean hasCode(@Nullable Throwable failure, String code) {
     return failure instanceof ApiException refusal && refusal.code.equals(code);
   }
 
-  /** Returns whether a request failed because the user is still waiting for an admin's approval. */
+  /// Returns whether a request failed because the user is still waiting for an admin's approval.
   public static boolean isWaiting(Throwable failure) {
     return failure instanceof ApiException refusal
         && refusal.code.equals("not_invited")
         && "waiting".equals(refusal.problem().getValue("reason"));
   }
 
-  /** Returns whether a daily rate limit was exceeded, so that an immediate retry cannot succeed. */
+  /// Returns whether a daily rate limit was exceeded, so that an immediate retry cannot succeed.
   public boolean isDailyLimit() {
     return code.equals("rate_limited") && "daily_limit".equals(problem().getValue("reason"));
   }
 
-  /** Returns whether the error is permanent: a retry fails too, even with a new signature. */
+  /// Returns whether the error is permanent: a retry fails too, even with a new signature.
   public boolean isFinal() {
     boolean isTransient = status == 408 || status == 429 || code.equals("stale_timestamp");
     return status / 100 == 4 && !code.isEmpty() && !isTransient;
@@ -91,22 +91,19 @@ public final class ApiException extends ParleyException {
     return detail;
   }
 
-  /** Returns the invalid fields, if the code is {@code validation}. */
+  /// Returns the invalid fields, if the code is `validation`.
   public List<FieldError> errors() {
     return errors == null ? List.of() : errors;
   }
 
-  /**
-   * Returns how far the node's clock is ahead of the local one, if the code is {@code
-   * stale_timestamp}. A clock must be set: the skew exceeds {@link
-   * ClientOptions#maxClockCorrection}, or the request is a removal or a purge, for which the client
-   * does not correct it.
-   */
+  /// Returns how far the node's clock is ahead of the local one, if the code is `stale_timestamp`.
+  /// A clock must be set: the skew exceeds [ClientOptions#maxClockCorrection], or the request is a
+  /// removal or a purge, for which the client does not correct it.
   public @Nullable Duration clockSkew() {
     return clockSkew;
   }
 
-  /** Returns the body of the response: some codes have further fields. */
+  /// Returns the body of the response: some codes have further fields.
   public JsonObject problem() {
     return problem == null ? new JsonObject() : problem;
   }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
-/** Options of a {@link ParleyClient}. */
+/// Options of a [ParleyClient].
 @Stable
 public final class ClientOptions {
 
@@ -49,15 +49,13 @@ public final class ClientOptions {
     this.retry = retry;
   }
 
-  /** Returns the default options for a single node. */
+  /// Returns the default options for a single node.
   public static ClientOptions of(URI node, SigningKey key) {
     return of(List.of(node), key);
   }
 
-  /**
-   * Defaults: plain signatures, 5 s to connect, 30 s to respond, and the system clock with a
-   * correction of at most 2 hours. That is enough for a clock that missed daylight saving time.
-   */
+  /// Defaults: plain signatures, 5 s to connect, 30 s to respond, and the system clock with a
+  /// correction of at most 2 hours. That is enough for a clock that missed daylight saving time.
   public static ClientOptions of(List<URI> nodes, SigningKey key) {
     return new ClientOptions(
         nodes,
@@ -118,11 +116,9 @@ public final class ClientOptions {
         retry);
   }
 
-  /**
-   * Retries each request with backoff for up to this duration while the nodes are unreachable or
-   * busy. Retries are idempotent. By default, a request is repeated only at once, such as after a
-   * lost connection, and fails when each node has been tried.
-   */
+  /// Retries each request with backoff for up to this duration while the nodes are unreachable or
+  /// busy. Retries are idempotent. By default, a request is repeated only at once, such as after a
+  /// lost connection, and fails when each node has been tried.
   public ClientOptions withRetry(Duration retry) {
     return new ClientOptions(
         nodes,
@@ -147,17 +143,17 @@ public final class ClientOptions {
     }
   }
 
-  /** Returns the base URLs of the nodes. The client uses the first, and fails over to the next. */
+  /// Returns the base URLs of the nodes. The client uses the first, and fails over to the next.
   public List<URI> nodes() {
     return nodes;
   }
 
-  /** Returns the user's key, which signs all requests. */
+  /// Returns the user's key, which signs all requests.
   public SigningKey key() {
     return key;
   }
 
-  /** Returns the signature version: 1 for plain, 2 for Ethereum's {@code personal_sign}. */
+  /// Returns the signature version: 1 for plain, 2 for Ethereum's `personal_sign`.
   public int signatureVersion() {
     return signatureVersion;
   }
@@ -166,28 +162,25 @@ public final class ClientOptions {
     return connectTimeout;
   }
 
-  /**
-   * Returns the timeout for a whole request, including its response. It is divided among the nodes.
-   */
+  /// Returns the timeout for a whole request, including its response. It is divided among the
+  /// nodes.
   public Duration requestTimeout() {
     return requestTimeout;
   }
 
-  /** Returns the clock from which requests and records get their signed time. */
+  /// Returns the clock from which requests and records get their signed time.
   public InstantSource clock() {
     return clock;
   }
 
-  /**
-   * Returns the limit for correcting the signed time by the node's clock, after a node has refused
-   * it. A dishonest node can shift the user's signed times by this much, and delay the erasure of
-   * expired messages for as long.
-   */
+  /// Returns the limit for correcting the signed time by the node's clock, after a node has refused
+  /// it. A dishonest node can shift the user's signed times by this much, and delay the erasure of
+  /// expired messages for as long.
   public Duration maxClockCorrection() {
     return maxClockCorrection;
   }
 
-  /** Returns how long a request is retried; see {@link #withRetry}. */
+  /// Returns how long a request is retried; see [#withRetry].
   public Duration retry() {
     return retry;
   }

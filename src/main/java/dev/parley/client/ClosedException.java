@@ -4,7 +4,7 @@ import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 import org.jspecify.annotations.Nullable;
 
-/** A request was not sent, because the client or its Vert.x is closed. */
+/// A request was not sent, because the client or its Vert.x is closed.
 @Stable
 public final class ClosedException extends ParleyException {
 

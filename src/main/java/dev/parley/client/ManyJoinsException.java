@@ -3,12 +3,10 @@ package dev.parley.client;
 import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 
-/**
- * A membership change was not made, because it would permanently confirm unusually many joins.
- * Revoking an invite link or removing its creator keeps the invitees, whose ops every client must
- * then load. Ask the user, and then either remove the invitees or retry with {@link
- * ParleyClient#allowingManyJoins}.
- */
+/// A membership change was not made, because it would permanently confirm unusually many joins.
+/// Revoking an invite link or removing its creator keeps the invitees, whose ops every client must
+/// then load. Ask the user, and then either remove the invitees or retry with
+/// [ParleyClient#allowingManyJoins].
 @Stable
 public final class ManyJoinsException extends ParleyException {
 

@@ -4,7 +4,7 @@ import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import org.jspecify.annotations.Nullable;
 
-/** Selects messages of a chat. */
+/// Selects messages of a chat.
 @Stable
 public final class MessageFilter {
 
@@ -34,25 +34,22 @@ public final class MessageFilter {
     return new MessageFilter(limit, null, 0, Long.MAX_VALUE, false, null);
   }
 
-  /** Selects messages in ascending order, after a cursor or else from the start of the chat. */
+  /// Selects messages in ascending order, after a cursor or else from the start of the chat.
   public static MessageFilter since(@Nullable String cursor, int limit) {
     return new MessageFilter(limit, cursor, 0, Long.MAX_VALUE, true, null);
   }
 
-  /** Returns the next page, after one whose {@code next} is {@code cursor}. */
+  /// Returns the next page, after one whose `next` is `cursor`.
   public MessageFilter next(@Nullable String cursor) {
     return new MessageFilter(limit, cursor, fromMs, toMs, oldestFirst, addressee);
   }
 
-  /** Restricts the filter to a range of HLC times, in Unix milliseconds. */
+  /// Restricts the filter to a range of HLC times, in Unix milliseconds.
   public MessageFilter withTimeRange(long fromMs, long toMs) {
     return new MessageFilter(limit, after, fromMs, toMs, oldestFirst, addressee);
   }
 
-  /**
-   * Restricts the filter to addressed messages, such as key grants, whose {@code to} lists this
-   * user.
-   */
+  /// Restricts the filter to addressed messages, such as key grants, whose `to` lists this user.
   public MessageFilter addressedTo(Address user) {
     return new MessageFilter(limit, after, fromMs, toMs, oldestFirst, user);
   }
@@ -74,35 +71,33 @@ public final class MessageFilter {
     return oldestFirst ? query.append("&order=asc").toString() : query.toString();
   }
 
-  /** Returns the maximum number of messages, 1 to 500. */
+  /// Returns the maximum number of messages, 1 to 500.
   public int limit() {
     return limit;
   }
 
-  /**
-   * Returns the {@code next} of the previous page, or an HLC timestamp in decimal; null for the
-   * first page.
-   */
+  /// Returns the `next` of the previous page, or an HLC timestamp in decimal; null for the first
+  /// page.
   public @Nullable String after() {
     return after;
   }
 
-  /** Returns the earliest time of the HLC timestamp, in Unix milliseconds. */
+  /// Returns the earliest time of the HLC timestamp, in Unix milliseconds.
   public long fromMs() {
     return fromMs;
   }
 
-  /** Returns the latest time of the HLC timestamp; {@link Long#MAX_VALUE} for no limit. */
+  /// Returns the latest time of the HLC timestamp; [Long#MAX_VALUE] for no limit.
   public long toMs() {
     return toMs;
   }
 
-  /** Returns whether messages are listed in ascending order. */
+  /// Returns whether messages are listed in ascending order.
   public boolean oldestFirst() {
     return oldestFirst;
   }
 
-  /** Returns the user set by {@link #addressedTo}. Without one, addressed messages are excluded. */
+  /// Returns the user set by [#addressedTo]. Without one, addressed messages are excluded.
   public @Nullable Address addressee() {
     return addressee;
   }

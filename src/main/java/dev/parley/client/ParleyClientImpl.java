@@ -61,16 +61,13 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The low-level client of a node's HTTP API. Implements {@link ParleyClient}, and adds internal
- * methods.
- *
- * <p>It turns a draft into a request, has {@link SignedRequests} sign and send it, and verifies the
- * records in responses. Encryption and local storage belong to the layers above. Thread-safe.
- */
+/// The low-level client of a node's HTTP API. Implements [ParleyClient], and adds internal methods.
+///
+/// It turns a draft into a request, has [SignedRequests] sign and send it, and verifies the records
+/// in responses. Encryption and local storage belong to the layers above. Thread-safe.
 public final class ParleyClientImpl implements ParleyClient {
 
-  /** The Vert.x instance, unless this is a blocking client. */
+  /// The Vert.x instance, unless this is a blocking client.
   private final @Nullable Vertx vertx;
 
   private final SignedRequests requests;
@@ -78,7 +75,7 @@ public final class ParleyClientImpl implements ParleyClient {
   private final GroupMode mode;
   private final AuthorFilter authors;
 
-  /** Limits the joins that this client confirms. Absent if the user has allowed any number. */
+  /// Limits the joins that this client confirms. Absent if the user has allowed any number.
   private final @Nullable JoinBudget joins;
 
   private final Procedures procedures;
@@ -115,7 +112,7 @@ public final class ParleyClientImpl implements ParleyClient {
         null, new SignedRequests(nodes -> new BlockingHttp(options, nodes), options));
   }
 
-  /** Whether this client runs without an event loop, and so cannot do background work. */
+  /// Whether this client runs without an event loop, and so cannot do background work.
   public boolean isBlocking() {
     return vertx == null;
   }
@@ -125,7 +122,7 @@ public final class ParleyClientImpl implements ParleyClient {
     return requests.address();
   }
 
-  /** The node's description, cached after the first call. */
+  /// The node's description, cached after the first call.
   public Future<NodeInfo> node() {
     return requests.node();
   }
@@ -140,7 +137,7 @@ public final class ParleyClientImpl implements ParleyClient {
     return requests.get("/node", json -> json);
   }
 
-  /** Whether the node reports that it may still be missing records from its peers. */
+  /// Whether the node reports that it may still be missing records from its peers.
   public Future<Boolean> isCatchingUp() {
     return status()
         .map(node ->
@@ -157,19 +154,17 @@ public final class ParleyClientImpl implements ParleyClient {
     return send(to, draft, concern, SendConditions.NONE);
   }
 
-  /** Sends a message that fails with {@code moved_on} if one of the conditions does not hold. */
+  /// Sends a message that fails with `moved_on` if one of the conditions does not hold.
   public Future<Receipt> send(
       Recipient to, Draft draft, WriteConcern concern, SendConditions conditions) {
     return send(to, draft, concern, 0, conditions, _ -> {});
   }
 
-  /**
-   * Sends a message conditionally, and reports each signed attempt to the caller.
-   *
-   * @param replacedTs the signed time of the message being replaced; the new one is signed later
-   * @param onSigned receives each signed attempt before it is sent. It may block. If it throws,
-   *     nothing is sent.
-   */
+  /// Sends a message conditionally, and reports each signed attempt to the caller.
+  ///
+  /// @param replacedTs the signed time of the message being replaced; the new one is signed later
+  /// @param onSigned receives each signed attempt before it is sent. It may block. If it throws,
+  ///   nothing is sent.
   public Future<Receipt> send(
       Recipient to,
       Draft draft,
@@ -181,7 +176,7 @@ public final class ParleyClientImpl implements ParleyClient {
         to, draft, concern, () -> requests.messageTsAfter(replacedTs), conditions, onSigned);
   }
 
-  /** Retries a message whose response was lost, with the same id but new preconditions. */
+  /// Retries a message whose response was lost, with the same id but new preconditions.
   public Future<Receipt> sendAgain(
       UnconfirmedException lost,
       Recipient to,
@@ -237,7 +232,7 @@ public final class ParleyClientImpl implements ParleyClient {
     };
   }
 
-  /** Writes the record of a file, and waits until it is committed. A size of 0 withdraws it. */
+  /// Writes the record of a file, and waits until it is committed. A size of 0 withdraws it.
   public Future<Receipt> putFile(Recipient to, Hash id, long size) {
     return kindOf(to)
         .compose(kind ->
@@ -283,7 +278,7 @@ public final class ParleyClientImpl implements ParleyClient {
         MessagePage::messages);
   }
 
-  /** Lists all that the node lists for a chat, as verified records; see {@link AuthorFilter}. */
+  /// Lists all that the node lists for a chat, as verified records; see [AuthorFilter].
   public Future<MessagePageImpl> recordPage(Recipient with, MessageFilter filter) {
     Hash chat = with.chat(address());
     boolean isDialog = with instanceof Recipient.Peer;
@@ -306,7 +301,7 @@ public final class ParleyClientImpl implements ParleyClient {
         ConversationPage::conversations);
   }
 
-  /** Lists only accepted conversations, or only requests. */
+  /// Lists only accepted conversations, or only requests.
   public Future<ConversationPage> conversations(
       InboxFilter only, int limit, @Nullable String after) {
     String query =
@@ -347,22 +342,18 @@ public final class ParleyClientImpl implements ParleyClient {
     return groups;
   }
 
-  /**
-   * Returns a client on the same connections whose {@link #groups} serve encryption, with locally
-   * stored ops.
-   */
+  /// Returns a client on the same connections whose [#groups] serve encryption, with locally stored
+  /// ops.
   public ParleyClientImpl keeping(OpStore ops) {
     GroupMode encrypted = GroupMode.encrypted(requests, ops);
     return new ParleyClientImpl(vertx, procedures, requests, encrypted, joins, onStored);
   }
 
-  /**
-   * Returns a client on the same connections that reports each sent message once a node has stored
-   * it.
-   *
-   * @param listener receives the message with its HLC timestamp before the send completes. It may
-   *     block, and must not throw.
-   */
+  /// Returns a client on the same connections that reports each sent message once a node has stored
+  /// it.
+  ///
+  /// @param listener receives the message with its HLC timestamp before the send completes. It may
+  ///   block, and must not throw.
   public ParleyClientImpl reportingTo(Consumer<Message> listener) {
     return new ParleyClientImpl(vertx, procedures, requests, mode, joins, listener);
   }
@@ -384,12 +375,10 @@ public final class ParleyClientImpl implements ParleyClient {
                 .map(made));
   }
 
-  /**
-   * Publishes the user's identity in place of a known one, even if that was signed on a device
-   * whose clock is ahead.
-   *
-   * @param replacedTs the signed time of the known identity
-   */
+  /// Publishes the user's identity in place of a known one, even if that was signed on a device
+  /// whose clock is ahead.
+  ///
+  /// @param replacedTs the signed time of the known identity
   public Future<Receipt> putIdentity(Bytes blob, long replacedTs) {
     JsonObject body = new JsonObject().put("blob", RequestFields.base64(blob));
     return requests.write(
@@ -401,7 +390,7 @@ public final class ParleyClientImpl implements ParleyClient {
         (json, identity) -> ResponseReader.receipt(json, null, identity));
   }
 
-  /** Gets and verifies a user's identity; empty if there is none. */
+  /// Gets and verifies a user's identity; empty if there is none.
   public Future<Optional<Identity>> identity(Address user) {
     return requests
         .get("/identity/" + user, json -> Optional.of(ResponseReader.identity(json, user)))
@@ -411,16 +400,14 @@ public final class ParleyClientImpl implements ParleyClient {
                 : Future.failedFuture(failure));
   }
 
-  /** Fetches and verifies the identities of users, in batches of 256. Omits users without one. */
+  /// Fetches and verifies the identities of users, in batches of 256. Omits users without one.
   public Future<Map<Address, Identity>> identities(Collection<Address> users) {
     return identities(users, Map.of());
   }
 
-  /**
-   * Fetches identities conditionally: the node may omit those that the caller has cached.
-   *
-   * @param versions the versions of the cached identities
-   */
+  /// Fetches identities conditionally: the node may omit those that the caller has cached.
+  ///
+  /// @param versions the versions of the cached identities
   public Future<Map<Address, Identity>> identities(
       Collection<Address> users, Map<Address, Identity.Version> versions) {
     List<Address> all = List.copyOf(new TreeSet<>(users));
@@ -468,7 +455,7 @@ public final class ParleyClientImpl implements ParleyClient {
     return events(after, this::unlessUnauthorized);
   }
 
-  /** Drops a message whose author may not write. One whose author cannot be checked is rejected. */
+  /// Drops a message whose author may not write. One whose author cannot be checked is rejected.
   private Future<List<LiveEvent>> unlessUnauthorized(LiveEvent event) {
     if (!(event instanceof NewMessageImpl arrived)) {
       return Future.succeededFuture(List.of(event));
@@ -486,7 +473,7 @@ public final class ParleyClientImpl implements ParleyClient {
         });
   }
 
-  /** Streams the events after a cursor, transformed by {@code mapper}. */
+  /// Streams the events after a cursor, transformed by `mapper`.
   public <T> ReadStream<T> events(@Nullable String after, EventMapper<T> mapper) {
     if (vertx == null) {
       throw new UnsupportedOperationException("a blocking client has no events");
@@ -497,12 +484,12 @@ public final class ParleyClientImpl implements ParleyClient {
     return new EventStream<>(vertx.getOrCreateContext(), requests, after, mapper);
   }
 
-  /** Probes with a cheap signed read whether a node currently serves the user. Never fails. */
+  /// Probes with a cheap signed read whether a node currently serves the user. Never fails.
   public Future<Boolean> isServed() {
     return requests.isServed();
   }
 
-  /** A client on the same connections that signs with another key, such as that of a link. */
+  /// A client on the same connections that signs with another key, such as that of a link.
   public ParleyClientImpl signedBy(SigningKey key) {
     return new ParleyClientImpl(
         vertx,
@@ -513,12 +500,12 @@ public final class ParleyClientImpl implements ParleyClient {
         _ -> {});
   }
 
-  /** Signs and sends requests that this class has no method for. */
+  /// Signs and sends requests that this class has no method for.
   public SignedRequests requests() {
     return requests;
   }
 
-  /** The URLs of the nodes in the options. */
+  /// The URLs of the nodes in the options.
   public List<URI> urls() {
     return requests.nodes().given();
   }
@@ -528,12 +515,12 @@ public final class ParleyClientImpl implements ParleyClient {
     return requests.nowMs();
   }
 
-  /** Runs work that would block an event loop. */
+  /// Runs work that would block an event loop.
   public <T> Future<T> compute(Callable<T> work) {
     return requests.compute(work);
   }
 
-  /** Returns the executor for blocking, sequential client code. */
+  /// Returns the executor for blocking, sequential client code.
   public Procedures procedures() {
     return procedures;
   }

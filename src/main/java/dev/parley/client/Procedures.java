@@ -16,23 +16,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs procedures: sequential code that blocks on requests and on disk I/O. They run on the
- * client's own threads, never on an event loop. A blocking client runs them on the caller's thread.
- * Thread-safe.
- *
- * <pre>{@code
- * Future<String> title = client.procedures().call(() -> titleOf(await(client.groups().ops(chat))));
- * }</pre>
- */
+/// Runs procedures: sequential code that blocks on requests and on disk I/O. They run on the
+/// client's own threads, never on an event loop. A blocking client runs them on the caller's
+/// thread. Thread-safe.
+///
+/// ```
+/// Future<String> title = client.procedures().call(() -> titleOf(await(client.groups().ops(chat))));
+/// ```
 public final class Procedures {
 
-  /** The maximum number of concurrent API calls. Further calls are queued. */
+  /// The maximum number of concurrent API calls. Further calls are queued.
   private static final int MAX_CALLS = 32;
 
   private static final long IDLE_SECONDS = 10;
 
-  /** A procedure without a result. */
+  /// A procedure without a result.
   public interface Task {
     void run() throws Exception;
   }
@@ -46,10 +44,10 @@ public final class Procedures {
     }
   }
 
-  /** The Vert.x instance, unless the client is a blocking one. */
+  /// The Vert.x instance, unless the client is a blocking one.
   private final @Nullable Vertx vertx;
 
-  /** The number of unfinished procedures that are not blocked in {@link #await}. */
+  /// The number of unfinished procedures that are not blocked in [#await].
   private final AtomicInteger busy = new AtomicInteger();
 
   private final ThreadPoolExecutor calls =
@@ -75,37 +73,31 @@ public final class Procedures {
     calls.allowCoreThreadTimeOut(true);
   }
 
-  /**
-   * Runs the procedure of a public method on the bounded pool, or inline if the caller is a
-   * procedure.
-   */
+  /// Runs the procedure of a public method on the bounded pool, or inline if the caller is a
+  /// procedure.
   public <T> Future<T> call(Callable<T> procedure) {
     return Thread.currentThread() instanceof Worker ? runHere(procedure) : submit(calls, procedure);
   }
 
-  /** Like {@link #call}, for a procedure without a result. */
+  /// Like [#call], for a procedure without a result.
   public Future<Void> run(Task procedure) {
     return call(withoutResult(procedure));
   }
 
-  /**
-   * Runs a procedure on the unbounded pool. Use this for background work, and for steps that other
-   * procedures wait for, which could deadlock the bounded pool.
-   */
+  /// Runs a procedure on the unbounded pool. Use this for background work, and for steps that other
+  /// procedures wait for, which could deadlock the bounded pool.
   public <T> Future<T> spawn(Callable<T> procedure) {
     return submit(steps, procedure);
   }
 
-  /** Like {@link #spawn}, for a procedure without a result. */
+  /// Like [#spawn], for a procedure without a result.
   public Future<Void> start(Task procedure) {
     return spawn(withoutResult(procedure));
   }
 
-  /**
-   * Blocks until a future completes, and rethrows its failure unwrapped.
-   *
-   * @throws IllegalStateException on an event loop, even if the future is complete
-   */
+  /// Blocks until a future completes, and rethrows its failure unwrapped.
+  ///
+  /// @throws IllegalStateException on an event loop, even if the future is complete
   public static <T extends @Nullable Object> T await(Future<T> answer) {
     EventLoops.requireOtherThread("awaiting a future");
     if (!answer.isComplete()) {
@@ -134,9 +126,8 @@ public final class Procedures {
     }
   }
 
-  /**
-   * Whether all procedures wait for something, or have ended. Only then may a simulation skip time.
-   */
+  /// Whether all procedures wait for something, or have ended. Only then may a simulation skip
+  /// time.
   boolean isIdle() {
     return busy.get() == 0;
   }
@@ -175,7 +166,7 @@ public final class Procedures {
     }
   }
 
-  /** A procedure whose result is delivered on the caller's Vert.x context. */
+  /// A procedure whose result is delivered on the caller's Vert.x context.
   private record Call<T>(
       Context caller, Callable<T> procedure, Promise<T> result, AtomicInteger busy)
       implements Runnable {
@@ -195,7 +186,7 @@ public final class Procedures {
     }
   }
 
-  /** Ends all procedures with a {@link ClosedException}. */
+  /// Ends all procedures with a [ClosedException].
   void close() {
     steps.shutdownNow();
     for (Runnable waiting : calls.shutdownNow()) {

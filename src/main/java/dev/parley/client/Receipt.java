@@ -3,28 +3,26 @@ package dev.parley.client;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Hash;
 
-/** The result of a write. */
+/// The result of a write.
 @Stable
 public interface Receipt {
 
-  /** Returns the record's id, as computed by this client. */
+  /// Returns the record's id, as computed by this client.
   Hash key();
 
   Hash chat();
 
-  /** Returns the signed time. */
+  /// Returns the signed time.
   long ts();
 
-  /** Returns the record's hybrid logical timestamp, 0 for a read position. */
+  /// Returns the record's hybrid logical timestamp, 0 for a read position.
   long hlc();
 
-  /** {@code accepted}, {@code committed}, {@code replicated} or {@code known}. */
+  /// `accepted`, `committed`, `replicated` or `known`.
   String status();
 
-  /**
-   * Returns whether a sibling has acknowledged the record. That requires {@link
-   * WriteConcern#REPLICATED}.
-   */
+  /// Returns whether a sibling has acknowledged the record. That requires
+  /// [WriteConcern#REPLICATED].
   default boolean isReplicated() {
     return status().equals("replicated");
   }

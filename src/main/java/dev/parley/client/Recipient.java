@@ -10,11 +10,11 @@ import dev.parley.protocol.SignedMessage;
 import java.net.URI;
 import java.util.Objects;
 
-/** The recipient of a message: a user, or a group or channel. */
+/// The recipient of a message: a user, or a group or channel.
 @Stable
 public sealed interface Recipient {
 
-  /** One other user. */
+  /// One other user.
   record Peer(Address address) implements Recipient {
     @Override
     public String path() {
@@ -32,7 +32,7 @@ public sealed interface Recipient {
     }
   }
 
-  /** The members of a group or channel. */
+  /// The members of a group or channel.
   record Group(Hash chat) implements Recipient {
     @Override
     public String path() {
@@ -50,26 +50,21 @@ public sealed interface Recipient {
     }
   }
 
-  /** Returns the path prefix of the recipient's endpoints. */
+  /// Returns the path prefix of the recipient's endpoints.
   String path();
 
-  /** Returns the chat that {@code self} has with the recipient. */
+  /// Returns the chat that `self` has with the recipient.
   Hash chat(Address self);
 
-  /**
-   * Returns a link that opens this chat in the web client: the group for its members, or the dialog
-   * with the user. The link admits nobody, and its fragment never reaches a server.
-   *
-   * @param page the URL of the web client, such as {@code https://example.org/chat/} or {@code
-   *     /chat/}
-   */
+  /// Returns a link that opens this chat in the web client: the group for its members, or the
+  /// dialog with the user. The link admits nobody, and its fragment never reaches a server.
+  ///
+  /// @param page the URL of the web client, such as `https://example.org/chat/` or `/chat/`
   default URI link(URI page) {
     return page.resolve("#chat=" + this);
   }
 
-  /**
-   * Returns the chat of a message from the viewpoint of {@code self}: the group, or the other user.
-   */
+  /// Returns the chat of a message from the viewpoint of `self`: the group, or the other user.
   static Recipient of(SignedMessage message, Address self) {
     if (message.kind() != ChatKind.DM) {
       return new Group(message.chat());
@@ -78,7 +73,7 @@ public sealed interface Recipient {
         message.author().equals(self) ? Objects.requireNonNull(message.peer()) : message.author());
   }
 
-  /** Parses a user's address or the chat id of a group or channel. */
+  /// Parses a user's address or the chat id of a group or channel.
   static Recipient parse(String text) {
     try {
       return text.startsWith("0x") ? new Peer(Address.parse(text)) : new Group(Hash.parse(text));

@@ -4,7 +4,7 @@ import dev.parley.base.Preview;
 import dev.parley.protocol.Address;
 import java.util.List;
 
-/** A message that a {@code ChatClient} has sent. */
+/// A message that a `ChatClient` has sent.
 @Preview
 public interface Sent {
 
@@ -12,12 +12,10 @@ public interface Sent {
 
   boolean isEncrypted();
 
-  /** Returns whether future members of the group may obtain the message's key. */
+  /// Returns whether future members of the group may obtain the message's key.
   boolean isShared();
 
-  /**
-   * Returns the members who cannot read the message yet, because they have no public encryption
-   * key.
-   */
+  /// Returns the members who cannot read the message yet, because they have no public encryption
+  /// key.
   List<Address> excluded();
 }

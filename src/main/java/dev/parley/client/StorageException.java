@@ -4,7 +4,7 @@ import dev.parley.base.ParleyException;
 import dev.parley.base.Preview;
 import org.jspecify.annotations.Nullable;
 
-/** The device's database cannot be read or written. The message says why, and what to do. */
+/// The device's database cannot be read or written. The message says why, and what to do.
 @Preview
 public final class StorageException extends ParleyException {
 
@@ -21,7 +21,7 @@ public final class StorageException extends ParleyException {
     this.isTemporary = isTemporary;
   }
 
-  /** Returns whether a retry may succeed: the disk is full, or another process holds the lock. */
+  /// Returns whether a retry may succeed: the disk is full, or another process holds the lock.
   public boolean isTemporary() {
     return isTemporary;
   }

@@ -4,11 +4,9 @@ import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Hash;
 
-/**
- * The response to a write was lost, so the record may or may not be stored. Repeating the write
- * could create a duplicate: {@link ParleyClient#isStored} tells whether the first one arrived. With
- * {@link ClientOptions#withRetry}, the client repeats writes safely by itself.
- */
+/// The response to a write was lost, so the record may or may not be stored. Repeating the write
+/// could create a duplicate: [ParleyClient#isStored] tells whether the first one arrived. With
+/// [ClientOptions#withRetry], the client repeats writes safely by itself.
 @Stable
 public final class UnconfirmedException extends ParleyException {
 
@@ -24,12 +22,12 @@ public final class UnconfirmedException extends ParleyException {
     this.ts = ts;
   }
 
-  /** Returns the signed time of the message; 0 for ops. */
+  /// Returns the signed time of the message; 0 for ops.
   long ts() {
     return ts;
   }
 
-  /** Returns the id of the message or op; for several ops, the id of the first. */
+  /// Returns the id of the message or op; for several ops, the id of the first.
   public Hash id() {
     return id;
   }

@@ -14,13 +14,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The node did not respond: it does not run, or the connection failed. */
+/// The node did not respond: it does not run, or the connection failed.
 @Stable
 public final class UnreachableException extends ParleyException {
 
   private static final long serialVersionUID = 1;
 
-  /** Matches the HTTP status in the errors by which Netty and the JDK report a proxy's refusal. */
+  /// Matches the HTTP status in the errors by which Netty and the JDK report a proxy's refusal.
   private static final Pattern TUNNEL_STATUS =
       Pattern.compile("(?:status: |Proxy returns \"HTTP/1\\.[01] )(\\d{3})");
 
@@ -32,9 +32,8 @@ public final class UnreachableException extends ParleyException {
     super("cannot reach " + what, cause);
   }
 
-  /**
-   * Creates the exception for a failed request. The message names the HTTPS proxy, if one was used.
-   */
+  /// Creates the exception for a failed request. The message names the HTTPS proxy, if one was
+  /// used.
   public static UnreachableException ofRequest(URI url, Throwable cause) {
     try {
       return HttpsProxy.forUrl(url)
@@ -46,10 +45,8 @@ public final class UnreachableException extends ParleyException {
     }
   }
 
-  /**
-   * Describes the failure of a proxied request. DNS and connection errors concern the proxy, the
-   * only host that this machine contacts.
-   */
+  /// Describes the failure of a proxied request. DNS and connection errors concern the proxy, the
+  /// only host that this machine contacts.
   private static String reasonWithProxy(Throwable cause) {
     Matcher status = TUNNEL_STATUS.matcher(String.valueOf(cause.getMessage()));
     if (status.find()) {

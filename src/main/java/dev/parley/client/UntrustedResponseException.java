@@ -5,7 +5,7 @@ import dev.parley.base.Stable;
 import dev.parley.protocol.Hash;
 import org.jspecify.annotations.Nullable;
 
-/** The node's response is invalid, does not verify, or has an op that cannot be applied. */
+/// The node's response is invalid, does not verify, or has an op that cannot be applied.
 @Stable
 public final class UntrustedResponseException extends ParleyException {
 
@@ -19,7 +19,7 @@ public final class UntrustedResponseException extends ParleyException {
     super("the node's response cannot be trusted: " + detail, cause);
   }
 
-  /** Creates the exception for a group with an op that this device cannot apply or store. */
+  /// Creates the exception for a group with an op that this device cannot apply or store.
   public UntrustedResponseException(Hash group, Throwable cause) {
     super(
         "this device cannot apply a change to the group "

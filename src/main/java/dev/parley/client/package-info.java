@@ -1,7 +1,5 @@
-/**
- * The low-level Java client for a node's HTTP API; start with {@link ParleyClient}. The client
- * signs every request and verifies every record, so a node cannot forge messages.
- */
+/// The low-level Java client for a node's HTTP API; start with [ParleyClient]. The client signs
+/// every request and verifies every record, so a node cannot forge messages.
 @NullMarked
 package dev.parley.client;
 

@@ -11,31 +11,29 @@ import dev.parley.protocol.records.Term;
 import dev.parley.protocol.records.Terms;
 import java.nio.charset.StandardCharsets;
 
-/**
- * The signature by which a new key agrees to succeed an old one. Without it, anybody could pass off
- * somebody else's key as their own.
- */
+/// The signature by which a new key agrees to succeed an old one. Without it, anybody could pass
+/// off somebody else's key as their own.
 public final class Consent {
   private Consent() {}
 
-  /** The terms of the join by which a new key succeeds {@code old}. */
+  /// The terms of the join by which a new key succeeds `old`.
   public static Terms joinTerms(Hash network, Address old, SigningKey successor) {
     Signature consent =
         successor.sign(SigningString.PLAIN, text(network, old, successor.address()));
     return Terms.NONE.with(Term.CONSENT, consent);
   }
 
-  /** The terms of the leave by which {@code old} retires itself, and names its new key. */
+  /// The terms of the leave by which `old` retires itself, and names its new key.
   public static Terms leaveTerms(Hash network, Address old, SigningKey successor) {
     return joinTerms(network, old, successor).with(Term.SUCCESSOR, successor.address());
   }
 
-  /** Whether a join has the consent of its target to succeed {@code old}. */
+  /// Whether a join has the consent of its target to succeed `old`.
   public static boolean isInJoin(Hash network, Address old, GroupOp join) {
     return join.isAdd() && verifies(network, old, join.target(), join.terms());
   }
 
-  /** Whether an op is a leave that names a successor, with that key's consent. */
+  /// Whether an op is a leave that names a successor, with that key's consent.
   public static boolean isInLeave(Hash network, GroupOp leave) {
     Address successor = leave.successor();
     return successor != null && verifies(network, leave.author(), successor, leave.terms());

@@ -7,14 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
 
-/** A file with one secret in hex, readable only by its owner. */
+/// A file with one secret in hex, readable only by its owner.
 public final class HexSecretFile {
 
   private static final int MAX_FILE_BYTES = 4_096;
 
   private HexSecretFile() {}
 
-  /** Creates a file; throws FileAlreadyExistsException if it exists. */
+  /// Creates a file; throws FileAlreadyExistsException if it exists.
   public static void create(Path file, byte[] secret) throws IOException {
     SecretFile.create(file, encode(secret));
   }
@@ -23,7 +23,7 @@ public final class HexSecretFile {
     return (HexFormat.of().formatHex(secret) + "\n").getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Reads the raw bytes of a key file of any format, up to a size limit. */
+  /// Reads the raw bytes of a key file of any format, up to a size limit.
   static byte[] content(Path file, int maxLength) throws IOException {
     try {
       return SecretFile.read(file, maxLength);
@@ -32,11 +32,9 @@ public final class HexSecretFile {
     }
   }
 
-  /**
-   * Reads a file; other users must have no access to it.
-   *
-   * @throws UnusableKeyException if other users have access, or if it isn't hex
-   */
+  /// Reads a file; other users must have no access to it.
+  ///
+  /// @throws UnusableKeyException if other users have access, or if it isn't hex
   public static byte[] read(Path file) throws IOException {
     byte[] secret = readIgnoringPermissions(file);
     if (SecretFile.isOpenToOthers(file)) {
@@ -45,11 +43,9 @@ public final class HexSecretFile {
     return secret;
   }
 
-  /**
-   * Reads a file that may be on a volume whose permissions cannot be changed.
-   *
-   * @throws UnusableKeyException if it isn't hex
-   */
+  /// Reads a file that may be on a volume whose permissions cannot be changed.
+  ///
+  /// @throws UnusableKeyException if it isn't hex
   public static byte[] readIgnoringPermissions(Path file) throws IOException {
     byte[] content = content(file, MAX_FILE_BYTES);
     try {

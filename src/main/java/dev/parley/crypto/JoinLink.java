@@ -14,20 +14,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 
-/**
- * An invite link to a group or a network: {@code https://HOST/#join=CODE}. The code is a bearer
- * secret, from which the invitation's signing key is derived.
- */
+/// An invite link to a group or a network: `https://HOST/#join=CODE`. The code is a bearer secret,
+/// from which the invitation's signing key is derived.
 @Stable
 public final class JoinLink {
 
-  /** The destination of an invite link. It is encoded as the ordinal plus one. */
+  /// The destination of an invite link. It is encoded as the ordinal plus one.
   public enum Form {
-    /** The network, and a dialog with the link's creator. */
+    /// The network, and a dialog with the link's creator.
     PERSON,
-    /** A group, and the network if the invitee is not a member yet. */
+    /// A group, and the network if the invitee is not a member yet.
     GROUP,
-    /** The network only. */
+    /// The network only.
     NETWORK
   }
 
@@ -43,11 +41,9 @@ public final class JoinLink {
     this.code = code;
   }
 
-  /**
-   * Parses an invite link. Parameters after the code are ignored.
-   *
-   * @throws MalformedException if the link is invalid; the message does not quote the secret code
-   */
+  /// Parses an invite link. Parameters after the code are ignored.
+  ///
+  /// @throws MalformedException if the link is invalid; the message does not quote the secret code
   public static JoinLink parse(String link) {
     int mark = link.indexOf(MARK);
     if (mark < 0) {
@@ -90,10 +86,8 @@ public final class JoinLink {
     throw new MalformedException("link", "is incomplete or damaged: copy all of it");
   }
 
-  /**
-   * Returns the address of the node that the link names. The link works at the network's other
-   * nodes too.
-   */
+  /// Returns the address of the node that the link names. The link works at the network's other
+  /// nodes too.
   public URI node() {
     return node;
   }
@@ -106,31 +100,29 @@ public final class JoinLink {
     return Form.values()[code[0] - 1];
   }
 
-  /**
-   * Returns the destination: the creator's address, or the first 16 bytes of the group or network
-   * id.
-   */
+  /// Returns the destination: the creator's address, or the first 16 bytes of the group or network
+  /// id.
   public Bytes lead() {
     return Bytes.of(Arrays.copyOfRange(code, 1 + SECRET_BYTES, code.length));
   }
 
-  /** Returns whether the link leads to this group or network. */
+  /// Returns whether the link leads to this group or network.
   public boolean leadsTo(Hash chat) {
     return form() != Form.PERSON && Arrays.equals(lead().view(), lead(form(), chat));
   }
 
-  /** Returns the invitation's key. */
+  /// Returns the invitation's key.
   public SigningKey key() {
     return SigningKey.of(hash("parley/link/1", code));
   }
 
-  /** Returns the whole link, with its secret. */
+  /// Returns the whole link, with its secret.
   public String url() {
     String text = Base64.getUrlEncoder().withoutPadding().encodeToString(code);
     return BaseUrl.resolve(node, "/") + MARK + text;
   }
 
-  /** Omits the secret code, to keep it out of logs. */
+  /// Omits the secret code, to keep it out of logs.
   @Override
   public String toString() {
     return "JoinLink[" + node + "]";

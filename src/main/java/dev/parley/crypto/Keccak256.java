@@ -2,7 +2,7 @@ package dev.parley.crypto;
 
 import org.bouncycastle.crypto.digests.KeccakDigest;
 
-/** Keccak-256 with the original padding, as Ethereum uses it; not SHA3-256. */
+/// Keccak-256 with the original padding, as Ethereum uses it; not SHA3-256.
 public final class Keccak256 {
 
   public static final int LENGTH = 32;
@@ -19,7 +19,7 @@ public final class Keccak256 {
     return finish(digest);
   }
 
-  /** The hash of two parts as if concatenated, without copying them. */
+  /// The hash of two parts as if concatenated, without copying them.
   static byte[] hash(byte[] first, byte[] second) {
     KeccakDigest digest = new KeccakDigest(8 * LENGTH);
     digest.update(first, 0, first.length);

@@ -21,29 +21,25 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Signs the ops that create and join a listed group. Joins use its <em>open link</em>: an unlimited
- * invitation whose key derives from the group's id.
- *
- * @param node the node for which the ops are signed
- */
+/// Signs the ops that create and join a listed group. Joins use its *open link*: an unlimited
+/// invitation whose key derives from the group's id.
+///
+/// @param node the node for which the ops are signed
 public record ListedGroupOps(NodeId node) {
 
-  /** The parameters of a new listed group. */
+  /// The parameters of a new listed group.
   public record Draft(ChatKind kind, Bytes nonce, String title, Terms terms) {}
 
-  /** Derives the key of a group's open link, which is public. */
+  /// Derives the key of a group's open link, which is public.
   public static SigningKey linkKey(Hash chat) {
     return SigningKey.of(hash("parley/listed/1", chat));
   }
 
-  /**
-   * Signs a chain of ops: the create, the add of the open link, and the add of the founder as
-   * admin.
-   *
-   * @param key the node's signing key
-   * @param founder the member who requested the group; a network's first group has none
-   */
+  /// Signs a chain of ops: the create, the add of the open link, and the add of the founder as
+  /// admin.
+  ///
+  /// @param key the node's signing key
+  /// @param founder the member who requested the group; a network's first group has none
   public List<MemberOp> create(SigningKey key, Draft draft, @Nullable Address founder, long ts) {
     ChatKind kind = draft.kind();
     Terms terms = draft.terms().with(Term.LISTED);
@@ -80,9 +76,7 @@ public record ListedGroupOps(NodeId node) {
         : List.of(create, link, add(key, chat, kind, link.key(), founder, Role.ADMIN, ts));
   }
 
-  /**
-   * @param link the add of the open link
-   */
+  /// @param link the add of the open link
   public MemberOp join(Hash chat, ChatKind kind, Hash link, Address newcomer, long ts) {
     return add(linkKey(chat), chat, kind, link, newcomer, Role.MEMBER, ts);
   }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.web3j.crypto.Bip32ECKeyPair;
 import org.web3j.crypto.MnemonicUtils;
 
-/** Recovery words for a user's keys: BIP-39, with the BIP-44 path of Ethereum wallets. */
+/// Recovery words for a user's keys: BIP-39, with the BIP-44 path of Ethereum wallets.
 public final class Mnemonic {
 
   private static final int PURPOSE = 44;
@@ -25,7 +25,7 @@ public final class Mnemonic {
     this.words = words;
   }
 
-  /** Generates 12 words (128 random bits) or 24 words (256 bits). */
+  /// Generates 12 words (128 random bits) or 24 words (256 bits).
   public static Mnemonic random(int count, SecureRandom random) {
     if (count != 12 && count != 24) {
       throw new UnusableKeyException("a mnemonic has 12 or 24 words");
@@ -35,7 +35,7 @@ public final class Mnemonic {
     return of(entropy);
   }
 
-  /** Encodes 16 or 32 bytes of entropy as a mnemonic. */
+  /// Encodes 16 or 32 bytes of entropy as a mnemonic.
   public static Mnemonic of(byte[] entropy) {
     if (entropy.length != 16 && entropy.length != 32) {
       throw new UnusableKeyException("a mnemonic stands for 16 or 32 bytes");
@@ -43,11 +43,9 @@ public final class Mnemonic {
     return new Mnemonic(MnemonicUtils.generateMnemonic(entropy));
   }
 
-  /**
-   * Parses 12 or 24 English words; case, numbers and punctuation don't matter.
-   *
-   * @throws UnusableKeyException if a word is not in the list, or the checksum does not match
-   */
+  /// Parses 12 or 24 English words; case, numbers and punctuation don't matter.
+  ///
+  /// @throws UnusableKeyException if a word is not in the list, or the checksum does not match
   public static Mnemonic parse(String text) {
     if (text.length() > MAX_LENGTH) {
       throw new UnusableKeyException("too long for a mnemonic");
@@ -76,7 +74,7 @@ public final class Mnemonic {
     return new Mnemonic(words);
   }
 
-  /** The words, separated by single spaces: the secret itself. */
+  /// The words, separated by single spaces: the secret itself.
   public String words() {
     return words;
   }
@@ -85,12 +83,12 @@ public final class Mnemonic {
     return MnemonicUtils.generateEntropy(words);
   }
 
-  /** The key at {@code m/44'/60'/0'/0/index}, without a passphrase. */
+  /// The key at `m/44'/60'/0'/0/index`, without a passphrase.
   public SigningKey key(int index) {
     return key(index, "");
   }
 
-  /** The key at {@code m/44'/60'/0'/0/index} under BIP-39's optional passphrase. */
+  /// The key at `m/44'/60'/0'/0/index` under BIP-39's optional passphrase.
   public SigningKey key(int index, String passphrase) {
     if (index < 0) {
       throw new UnusableKeyException("the index must not be negative");
@@ -103,7 +101,7 @@ public final class Mnemonic {
     return SigningKey.of(Arrays.copyOfRange(padded, 1, padded.length));
   }
 
-  /** Hides the words, so that a log never contains them. */
+  /// Hides the words, so that a log never contains them.
   @Override
   public String toString() {
     return "Mnemonic";

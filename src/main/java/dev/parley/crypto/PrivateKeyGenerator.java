@@ -12,7 +12,7 @@ final class PrivateKeyGenerator {
 
   private PrivateKeyGenerator() {}
 
-  /** Generates a secp256k1 private key by rejection sampling. */
+  /// Generates a secp256k1 private key by rejection sampling.
   static byte[] random(SecureRandom random) {
     byte[] key = new byte[Secp256k1.PRIVATE_KEY_LENGTH];
     do {

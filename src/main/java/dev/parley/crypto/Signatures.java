@@ -12,11 +12,9 @@ import java.util.Arrays;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Authenticates records and requests, on nodes and in clients. It recovers the secp256k1 public key
- * from the signature of a {@link SigningString}, and compares the derived address with the claimed
- * one. Thread-safe.
- */
+/// Authenticates records and requests, on nodes and in clients. It recovers the secp256k1 public
+/// key from the signature of a [SigningString], and compares the derived address with the claimed
+/// one. Thread-safe.
 public final class Signatures {
 
   private static final int ADDRESS_OFFSET = Keccak256.LENGTH - Address.LENGTH;
@@ -39,11 +37,9 @@ public final class Signatures {
         signed.author(), signed.version(), signal.signingString(), signed.requireSignature());
   }
 
-  /**
-   * Whether a text was signed by the key of an address.
-   *
-   * @param version {@link SigningString#PLAIN} or {@link SigningString#PERSONAL_SIGN}
-   */
+  /// Whether a text was signed by the key of an address.
+  ///
+  /// @param version [SigningString#PLAIN] or [SigningString#PERSONAL_SIGN]
   public boolean signedBy(Address claimed, int version, byte[] text, Signature signature) {
     byte[] hash = TextDigest.of(version, text);
     int recoveryId = signature.recoveryId();
@@ -52,9 +48,7 @@ public final class Signatures {
         || matches(claimed, curve.recover(hash, signature.view(), 1 - recoveryId));
   }
 
-  /**
-   * Recovers the address that has signed a text; null if the signature is invalid for every key.
-   */
+  /// Recovers the address that has signed a text; null if the signature is invalid for every key.
   public @Nullable Address signerOf(byte[] text, Signature signature) {
     byte[] point =
         curve.recover(
@@ -62,7 +56,7 @@ public final class Signatures {
     return point == null ? null : address(point);
   }
 
-  /** Whether a recovered public key has the claimed address, compared in constant time. */
+  /// Whether a recovered public key has the claimed address, compared in constant time.
   private static boolean matches(Address claimed, byte @Nullable [] point) {
     if (point == null) {
       return false;
@@ -75,7 +69,7 @@ public final class Signatures {
     return difference == 0;
   }
 
-  /** Derives a node's roster address from its peer id, if that contains a valid key. */
+  /// Derives a node's roster address from its peer id, if that contains a valid key.
   public static @Nullable Address addressOf(NodeId node) {
     try {
       byte[] point =
@@ -89,13 +83,13 @@ public final class Signatures {
     }
   }
 
-  /** The id of the node that has signed a record with its own key; null for any other author. */
+  /// The id of the node that has signed a record with its own key; null for any other author.
   public static @Nullable NodeId nodeOf(SignedRecord record) {
     NodeId origin = record.signed().origin();
     return record.author().equals(addressOf(origin)) ? origin : null;
   }
 
-  /** The address of a public key given as x and y. */
+  /// The address of a public key given as x and y.
   static Address address(byte[] point) {
     byte[] address = new byte[Address.LENGTH];
     System.arraycopy(Keccak256.hash(point), ADDRESS_OFFSET, address, 0, Address.LENGTH);

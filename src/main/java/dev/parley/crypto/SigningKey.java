@@ -6,7 +6,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Signature;
 import java.security.SecureRandom;
 
-/** A user's private key. */
+/// A user's private key.
 @Stable
 public final class SigningKey {
 
@@ -20,11 +20,9 @@ public final class SigningKey {
     this.address = Signatures.address(curve.publicPoint(privateKey));
   }
 
-  /**
-   * Returns the key with these 32 bytes.
-   *
-   * @throws UnusableKeyException if they are not a number from 1 to the order of the curve
-   */
+  /// Returns the key with these 32 bytes.
+  ///
+  /// @throws UnusableKeyException if they are not a number from 1 to the order of the curve
   public static SigningKey of(byte[] privateKey) {
     try {
       return new SigningKey(Secp256k1.load(), privateKey.clone());
@@ -46,21 +44,19 @@ public final class SigningKey {
     return address;
   }
 
-  /**
-   * Signs a text deterministically.
-   *
-   * @param version 1 for a plain signature, 2 for Ethereum's {@code personal_sign}
-   */
+  /// Signs a text deterministically.
+  ///
+  /// @param version 1 for a plain signature, 2 for Ethereum's `personal_sign`
   public Signature sign(int version, byte[] text) {
     return Signature.of(curve.signRecoverable(TextDigest.of(version, text), privateKey));
   }
 
-  /** Returns a copy of the 32 secret bytes. */
+  /// Returns a copy of the 32 secret bytes.
   public byte[] privateKey() {
     return privateKey.clone();
   }
 
-  /** Shows only the address, to keep the private key out of logs. */
+  /// Shows only the address, to keep the private key out of logs.
   @Override
   public String toString() {
     return "SigningKey[" + address + "]";

@@ -4,7 +4,7 @@ import dev.parley.base.MalformedException;
 import dev.parley.protocol.records.SigningString;
 import java.nio.charset.StandardCharsets;
 
-/** Computes the hash that is signed for a text, by signature version. */
+/// Computes the hash that is signed for a text, by signature version.
 final class TextDigest {
 
   private static final String PERSONAL = "\u0019Ethereum Signed Message:\n";

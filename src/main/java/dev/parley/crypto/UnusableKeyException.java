@@ -3,10 +3,8 @@ package dev.parley.crypto;
 import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 
-/**
- * An invalid key, key file, wallet or mnemonic, or a key file for which the heap is too small. The
- * message is for the user.
- */
+/// An invalid key, key file, wallet or mnemonic, or a key file for which the heap is too small. The
+/// message is for the user.
 @Stable
 public final class UnusableKeyException extends ParleyException {
 

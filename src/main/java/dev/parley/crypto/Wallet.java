@@ -13,11 +13,9 @@ import org.web3j.crypto.WalletFile;
 import org.web3j.crypto.exception.CipherException;
 import org.web3j.utils.Numeric;
 
-/**
- * A user's key in a file encrypted with a passphrase: Web3 Secret Storage version 3, the format of
- * Ethereum wallets. The cryptography is web3j's. This class validates a file first, because web3j
- * accepts any cost and length.
- */
+/// A user's key in a file encrypted with a passphrase: Web3 Secret Storage version 3, the format of
+/// Ethereum wallets. The cryptography is web3j's. This class validates a file first, because web3j
+/// accepts any cost and length.
 public final class Wallet {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -28,23 +26,23 @@ public final class Wallet {
   private static final int DERIVED_KEY_LENGTH = 32;
   private static final int MAX_PBKDF2_ITERATIONS = 5_000_000;
 
-  /** The parameter r of scrypt in the wallets that web3j creates. */
+  /// The parameter r of scrypt in the wallets that web3j creates.
   private static final int BLOCK_SIZE = 8;
 
-  /** The memory that scrypt takes for each of its n * r blocks. */
+  /// The memory that scrypt takes for each of its n * r blocks.
   private static final int BLOCK_BYTES = 128;
 
-  /** Limits n * r, and so the memory, to that of the standard cost: 256 MiB. */
+  /// Limits n * r, and so the memory, to that of the standard cost: 256 MiB.
   private static final long MAX_SCRYPT_BLOCKS = 1 << 21;
 
-  /** Limits n * r * p, and so the time, to twice that of the standard cost. */
+  /// Limits n * r * p, and so the time, to twice that of the standard cost.
   private static final long MAX_SCRYPT_WORK = 1 << 22;
 
-  /** The scrypt cost of trying a passphrase, for attackers and the owner alike. */
+  /// The scrypt cost of trying a passphrase, for attackers and the owner alike.
   public enum Cost {
-    /** Key derivation takes about a second, and 256 MiB of memory. */
+    /// Key derivation takes about a second, and 256 MiB of memory.
     STANDARD(1 << 18, 1),
-    /** About a tenth of the standard time, and 4 MiB of memory: for small machines and tests. */
+    /// About a tenth of the standard time, and 4 MiB of memory: for small machines and tests.
     LIGHT(1 << 12, 6);
 
     private final int n;
@@ -58,17 +56,15 @@ public final class Wallet {
 
   private Wallet() {}
 
-  /**
-   * Writes {@code key} into a new file that only its owner may read.
-   *
-   * @throws java.nio.file.FileAlreadyExistsException if the file exists
-   */
+  /// Writes `key` into a new file that only its owner may read.
+  ///
+  /// @throws java.nio.file.FileAlreadyExistsException if the file exists
   public static void create(Path file, SigningKey key, char[] passphrase, Cost cost)
       throws IOException {
     SecretFile.create(file, encrypt(key, passphrase, cost.n, cost.p));
   }
 
-  /** Returns the JSON of a wallet with the scrypt parameters n and p. */
+  /// Returns the JSON of a wallet with the scrypt parameters n and p.
   static byte[] encrypt(SigningKey key, char[] passphrase, int n, int p) {
     try {
       return JSON.writeValueAsBytes(
@@ -82,12 +78,10 @@ public final class Wallet {
     }
   }
 
-  /**
-   * Returns the key in the JSON of a wallet, including one written by another program.
-   *
-   * @throws UnusableKeyException if the passphrase is wrong, or the JSON is not a wallet that can
-   *     be opened safely
-   */
+  /// Returns the key in the JSON of a wallet, including one written by another program.
+  ///
+  /// @throws UnusableKeyException if the passphrase is wrong, or the JSON is not a wallet that can
+  ///   be opened safely
   public static SigningKey decrypt(byte[] json, char[] passphrase) {
     JsonNode wallet = parse(json);
     JsonNode crypto = wallet.path(wallet.has("Crypto") ? "Crypto" : "crypto");
@@ -115,10 +109,8 @@ public final class Wallet {
     T run() throws CipherException;
   }
 
-  /**
-   * Runs scrypt, and explains a lack of memory. A heap that cannot suffice is rejected in advance,
-   * since filling it would also fail the application's other threads.
-   */
+  /// Runs scrypt, and explains a lack of memory. A heap that cannot suffice is rejected in advance,
+  /// since filling it would also fail the application's other threads.
   private static <T> T withHeapFor(long blocks, KeyDerivation<T> scrypt) throws CipherException {
     long bytes = blocks * BLOCK_BYTES;
     if (bytes >= Runtime.getRuntime().maxMemory()) {
@@ -147,7 +139,7 @@ public final class Wallet {
     }
   }
 
-  /** Copies each validated field. Data binding would slow down the start of every command. */
+  /// Copies each validated field. Data binding would slow down the start of every command.
   private static WalletFile.Crypto readCrypto(JsonNode json) {
     WalletFile.CipherParams cipher = new WalletFile.CipherParams();
     cipher.setIv(hex(json.path("cipherparams"), "iv", IV_LENGTH));
@@ -210,7 +202,7 @@ public final class Wallet {
     return expected;
   }
 
-  /** A field of hex digits; a negative {@code length} allows any that is reasonable. */
+  /// A field of hex digits; a negative `length` allows any that is reasonable.
   private static String hex(JsonNode node, String field, int length) {
     String text = node.path(field).textValue();
     if (text == null) {

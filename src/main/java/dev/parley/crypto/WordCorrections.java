@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.web3j.crypto.MnemonicUtils;
 
-/** Finds the recovery words that are closest to a misspelled one. */
+/// Finds the recovery words that are closest to a misspelled one.
 final class WordCorrections {
 
   private static final int SUGGESTIONS = 3;
   private static final int TYPOS = 2;
 
-  /** The length of the prefix that uniquely identifies a recovery word. */
+  /// The length of the prefix that uniquely identifies a recovery word.
   private static final int UNIQUE_LETTERS = 4;
 
   private WordCorrections() {}
@@ -30,10 +30,8 @@ final class WordCorrections {
     return MnemonicUtils.getWords().stream().filter(isValid).limit(SUGGESTIONS).toList();
   }
 
-  /**
-   * Whether two words are within an edit distance, counting substitutions, insertions, deletions
-   * and transpositions.
-   */
+  /// Whether two words are within an edit distance, counting substitutions, insertions, deletions
+  /// and transpositions.
   private static boolean isWithin(int typos, String a, String b) {
     if (Math.abs(a.length() - b.length()) > typos) {
       return false;

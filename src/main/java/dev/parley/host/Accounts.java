@@ -21,10 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Admits and removes accounts, and publishes their identities. The methods block, and must not run
- * concurrently: an add that does not know of a removal would undo it.
- */
+/// Admits and removes accounts, and publishes their identities. The methods block, and must not run
+/// concurrently: an add that does not know of a removal would undo it.
 final class Accounts {
 
   private final ParleyClientImpl application;
@@ -41,11 +39,9 @@ final class Accounts {
     this.roster = roster;
   }
 
-  /**
-   * Makes the application the first admin of a new network, and gives both its name.
-   *
-   * @param firstLink the node's link for the first admin, if it offers one
-   */
+  /// Makes the application the first admin of a new network, and gives both its name.
+  ///
+  /// @param firstLink the node's link for the first admin, if it offers one
   void setUpApplication(String name, @Nullable JoinLink firstLink) {
     if (!roster.awaitStatusOf(application.address()).isPerson()) {
       if (await(roster.summary()).people() > 0) {
@@ -80,10 +76,8 @@ final class Accounts {
     return user.address();
   }
 
-  /**
-   * Publishes an account's identity with its encryption key. Of the old one it keeps only the
-   * picture, so that a modified client can neither pose as a bot nor leave no room for the name.
-   */
+  /// Publishes an account's identity with its encryption key. Of the old one it keeps only the
+  /// picture, so that a modified client can neither pose as a bot nor leave no room for the name.
   private void publish(HostedAccount account, IdentityBlob profile) {
     ParleyClientImpl client = application.signedBy(account.key());
     Optional<Identity> old = await(client.identity(account.address()));
@@ -100,7 +94,7 @@ final class Accounts {
     }
   }
 
-  /** Ignores the order, which differs in the web client. */
+  /// Ignores the order, which differs in the web client.
   private static boolean hasSameItems(IdentityBlob known, IdentityBlob wanted) {
     return known.items().size() == wanted.items().size()
         && known.items().containsAll(wanted.items());

@@ -38,22 +38,20 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Gives the users of an application a chat by its own login. Thread-safe; no method blocks.
- *
- * <pre>{@code
- * ChatHost host = ChatHost.create(vertx, node, secret, "Hill School").await();
- * router.route("/chat/*").subRouter(
- *     host.router(context -> Future.succeededFuture(logins.userOf(context)), "/login"));
- * host.put("4711", "Anna Smith").await();
- * }</pre>
- *
- * <p>All keys derive from one secret, so <b>the application can read every chat, and write as any
- * user</b>. A key works only together with its user's session, and the browser's database is
- * encrypted with a key that only the session yields. This class stores nothing.
- *
- * <p>A user's id is any string that is permanent and never reused, such as a primary key.
- */
+/// Gives the users of an application a chat by its own login. Thread-safe; no method blocks.
+///
+/// ```
+/// ChatHost host = ChatHost.create(vertx, node, secret, "Hill School").await();
+/// router.route("/chat/*").subRouter(
+///     host.router(context -> Future.succeededFuture(logins.userOf(context)), "/login"));
+/// host.put("4711", "Anna Smith").await();
+/// ```
+///
+/// All keys derive from one secret, so **the application can read every chat, and write as any
+/// user**. A key works only together with its user's session, and the browser's database is
+/// encrypted with a key that only the session yields. This class stores nothing.
+///
+/// A user's id is any string that is permanent and never reused, such as a primary key.
 @Preview
 public final class ChatHost {
 
@@ -98,19 +96,16 @@ public final class ChatHost {
     this.groupChanges = new SerialExecutor(vertx, procedures);
   }
 
-  /**
-   * Connects to a node of this process. At the first start, the application's own account becomes
-   * the admin of the node's network.
-   *
-   * @param node a private node whose own HTTP port is on loopback, such as with the settings {@code
-   *     {"access": "private", "http.port": 0}}
-   * @param secret 32 random bytes, the same at each start and at each instance. Whoever has them
-   *     can read and write everything, and they cannot be changed.
-   * @param name the application's name, which users see for its account and for the chat
-   * @return fails with {@link IllegalArgumentException} for an invalid secret or name, and with
-   *     {@link IllegalStateException} for an unsuitable node, or a network that belongs to another
-   *     secret
-   */
+  /// Connects to a node of this process. At the first start, the application's own account becomes
+  /// the admin of the node's network.
+  ///
+  /// @param node a private node whose own HTTP port is on loopback, such as with the settings
+  ///   `{"access": "private", "http.port": 0}`
+  /// @param secret 32 random bytes, the same at each start and at each instance. Whoever has them
+  ///   can read and write everything, and they cannot be changed.
+  /// @param name the application's name, which users see for its account and for the chat
+  /// @return fails with [IllegalArgumentException] for an invalid secret or name, and with
+  ///   [IllegalStateException] for an unsuitable node, or a network that belongs to another secret
   public static Future<ChatHost> create(Vertx vertx, Parley node, byte[] secret, String name) {
     Callable<ChatHost> construct =
         () -> {
@@ -134,7 +129,7 @@ public final class ChatHost {
     }
   }
 
-  /** Requires that other machines reach the node's API only through the guarded router. */
+  /// Requires that other machines reach the node's API only through the guarded router.
   private static void requireGuardable(Parley node) {
     if (node.access() != Access.PRIVATE) {
       throw new IllegalStateException(
@@ -166,17 +161,15 @@ public final class ChatHost {
         .recover(failure -> application.close().transform(_ -> Future.failedFuture(failure)));
   }
 
-  /**
-   * Returns a new router with the web client and the node's API, to mount after the application's
-   * session handler. Mount it instead of {@link Parley#router}, which would bypass the login, and
-   * put no authentication handler in front of it.
-   *
-   * @param userId returns the id of the logged-in user, or null if there is none. It is called on
-   *     an event loop, for each signed request. It must look the request's cookie up in a record of
-   *     the application, and not rely on the session, which a request in flight can restore after a
-   *     logout. A future that fails, or takes ten seconds, counts as an outage and not as a logout.
-   * @param loginUrl where the browser is sent without a session, such as {@code /login}
-   */
+  /// Returns a new router with the web client and the node's API, to mount after the application's
+  /// session handler. Mount it instead of [Parley#router], which would bypass the login, and put no
+  /// authentication handler in front of it.
+  ///
+  /// @param userId returns the id of the logged-in user, or null if there is none. It is called on
+  ///   an event loop, for each signed request. It must look the request's cookie up in a record of
+  ///   the application, and not rely on the session, which a request in flight can restore after a
+  ///   logout. A future that fails, or takes ten seconds, counts as an outage and not as a logout.
+  /// @param loginUrl where the browser is sent without a session, such as `/login`
   public Router router(Function<RoutingContext, Future<@Nullable String>> userId, String loginUrl) {
     return router(userId, loginUrl, STREAM_LIFETIME);
   }
@@ -197,41 +190,35 @@ public final class ChatHost {
         .around(vertx, node.router(), guard);
   }
 
-  /**
-   * Admits a user, and publishes her name and encryption key, so that others can add her and write
-   * to her before her first visit. The call is idempotent: make it at registration, after a rename
-   * and at each login.
-   *
-   * @param name is cut to 64 bytes of UTF-8, and loses its invisible characters
-   * @return her address. Fails with a {@link RefusedException} whose reason is {@code NOT_ALLOWED}
-   *     for an id that was removed, since a new user would inherit the old one's dialogs.
-   */
+  /// Admits a user, and publishes her name and encryption key, so that others can add her and write
+  /// to her before her first visit. The call is idempotent: make it at registration, after a rename
+  /// and at each login.
+  ///
+  /// @param name is cut to 64 bytes of UTF-8, and loses its invisible characters
+  /// @return her address. Fails with a [RefusedException] whose reason is `NOT_ALLOWED` for an id
+  ///   that was removed, since a new user would inherit the old one's dialogs.
   public Future<Address> put(String id, String name) {
     return accountChanges.call(
         () -> accounts.put(id, DisplayName.of(requireNonNull(name, "name"))));
   }
 
-  /**
-   * Removes a user for good. The call is idempotent.
-   *
-   * @param erase whether the nodes also delete her messages, files and name. That is still possible
-   *     after an earlier removal.
-   * @return fails with a {@link RefusedException} whose reason is {@code NOT_FOUND} for an id that
-   *     was never {@link #put}
-   */
+  /// Removes a user for good. The call is idempotent.
+  ///
+  /// @param erase whether the nodes also delete her messages, files and name. That is still
+  ///   possible after an earlier removal.
+  /// @return fails with a [RefusedException] whose reason is `NOT_FOUND` for an id that was never
+  ///   [#put]
   public Future<Void> remove(String id, boolean erase) {
     return accountChanges.run(() -> accounts.remove(id, erase));
   }
 
-  /**
-   * Makes exactly these users the members of a group or channel that {@link #chat} has created. New
-   * members can read its earlier messages, unless it was created without history. Removed users are
-   * skipped. The call is idempotent.
-   *
-   * @param members {@link Role#MEMBER} or {@link Role#ADMIN} by id. A group's admins moderate it.
-   * @return fails with a {@link RefusedException} whose reason is {@code NOT_FOUND} if an id was
-   *     never {@link #put}; all other changes are made then
-   */
+  /// Makes exactly these users the members of a group or channel that [#chat] has created. New
+  /// members can read its earlier messages, unless it was created without history. Removed users
+  /// are skipped. The call is idempotent.
+  ///
+  /// @param members [Role#MEMBER] or [Role#ADMIN] by id. A group's admins moderate it.
+  /// @return fails with a [RefusedException] whose reason is `NOT_FOUND` if an id was never [#put];
+  ///   all other changes are made then
   public Future<Void> setMembers(Hash group, Map<String, Role> members) {
     Map<String, Role> copy = new LinkedHashMap<>(members);
     return groupChanges.run(() -> {
@@ -245,33 +232,27 @@ public final class ChatHost {
     });
   }
 
-  /**
-   * Counts the unread messages in a user's 200 most recent chats, for a badge in the application's
-   * navigation. Muted chats and blocked people do not count. The result is 0 for an unknown or
-   * removed user.
-   */
+  /// Counts the unread messages in a user's 200 most recent chats, for a badge in the application's
+  /// navigation. Muted chats and blocked people do not count. The result is 0 for an unknown or
+  /// removed user.
   public Future<Integer> unread(String id) {
     return procedures.call(() -> unread.count(keys.user(id)));
   }
 
-  /** Returns a user's address, by which {@link #chat} and links name her. */
+  /// Returns a user's address, by which [#chat] and links name her.
   public Address address(String id) {
     return keys.user(id).address();
   }
 
-  /**
-   * Returns the application's own account, which creates groups and posts notices. Its storage is
-   * in memory. It closes with Vert.x; closing it earlier also ends this host.
-   */
+  /// Returns the application's own account, which creates groups and posts notices. Its storage is
+  /// in memory. It closes with Vert.x; closing it earlier also ends this host.
   public ChatClient chat() {
     return application;
   }
 
-  /**
-   * Creates a link by which the node of one more instance can join within a day. Give its URL to
-   * that node as the setting {@code join}. The link names {@code http.url}, or else this node's
-   * port on loopback.
-   */
+  /// Creates a link by which the node of one more instance can join within a day. Give its URL to
+  /// that node as the setting `join`. The link names `http.url`, or else this node's port on
+  /// loopback.
   public Future<JoinLink> inviteNode() {
     URI url = optionsOf(node).membership().url();
     return application

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Fits an application's names into identities, so that no name can make a login fail. */
+/// Fits an application's names into identities, so that no name can make a login fail.
 final class DisplayName {
 
   private static final Pattern WHITESPACE =
@@ -15,7 +15,7 @@ final class DisplayName {
 
   private DisplayName() {}
 
-  /** Removes invisible characters, and truncates the name at a grapheme boundary. */
+  /// Removes invisible characters, and truncates the name at a grapheme boundary.
   static String of(String name) {
     StringBuilder visible = new StringBuilder();
     WHITESPACE

@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reconciles the members of the application's groups with its own lists. The methods block. */
+/// Reconciles the members of the application's groups with its own lists. The methods block.
 final class GroupMembers {
 
   private final ChatClientImpl application;
@@ -27,7 +27,7 @@ final class GroupMembers {
     this.roster = roster;
   }
 
-  /** Applies all that it can before it fails for an unknown id, so that no removal is delayed. */
+  /// Applies all that it can before it fails for an unknown id, so that no removal is delayed.
   void set(Hash group, Map<String, Role> members) {
     List<String> ids = List.copyOf(members.keySet());
     List<Address> users = ids.stream().map(id -> keys.user(id).address()).toList();
@@ -47,9 +47,7 @@ final class GroupMembers {
     }
   }
 
-  /**
-   * Removes before it adds, which makes room in a full group. Each add grants the history's keys.
-   */
+  /// Removes before it adds, which makes room in a full group. Each add grants the history's keys.
   private void reconcile(Hash group, Map<Address, Role> wanted) {
     GroupClient groups = application.groups();
     GroupState state = await(application.encrypted().readGroup(group));

@@ -11,14 +11,12 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 
-/**
- * The routes in front of the node's: the web client's way to the login, and its keys.
- *
- * @param description what the web client learns about the application and its network
- */
+/// The routes in front of the node's: the web client's way to the login, and its keys.
+///
+/// @param description what the web client learns about the application and its network
 record HostRouter(Sessions sessions, JsonObject description, String loginUrl) {
 
-  /** The query with which the web client loads its page when it needs a login. */
+  /// The query with which the web client loads its page when it needs a login.
   private static final String LOGIN_QUERY = "login";
 
   Router around(Vertx vertx, Router node, Guard guard) {
@@ -58,10 +56,8 @@ record HostRouter(Sessions sessions, JsonObject description, String loginUrl) {
                 () -> askForLogin(response)));
   }
 
-  /**
-   * Checks the Fetch Metadata, which no script can forge. So the application's CORS policy cannot
-   * open the keys to another origin, and no link can put them on the screen.
-   */
+  /// Checks the Fetch Metadata, which no script can forge. So the application's CORS policy cannot
+  /// open the keys to another origin, and no link can put them on the screen.
   private static boolean isFetchOfOwnOrigin(HttpServerRequest request) {
     return "same-origin".equals(request.getHeader("Sec-Fetch-Site"))
         && "empty".equals(request.getHeader("Sec-Fetch-Dest"))
@@ -75,7 +71,7 @@ record HostRouter(Sessions sessions, JsonObject description, String loginUrl) {
         .put("secret", account.secret().toHex());
   }
 
-  /** Responds with a 401 that lacks the node's headers, which the web client takes for a logout. */
+  /// Responds with a 401 that lacks the node's headers, which the web client takes for a logout.
   static void askForLogin(HttpServerResponse response) {
     send(response, 401, "text/plain", "Log in to the application as the owner of this key.\n");
   }

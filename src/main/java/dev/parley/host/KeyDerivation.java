@@ -7,10 +7,8 @@ import dev.parley.client.cipher.Hkdf;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 
-/**
- * Derives all accounts from the application's secret, so that nothing is stored, and instances
- * agree without coordination. The network id is the salt, so each network has accounts of its own.
- */
+/// Derives all accounts from the application's secret, so that nothing is stored, and instances
+/// agree without coordination. The network id is the salt, so each network has accounts of its own.
 final class KeyDerivation {
 
   static final int SECRET_BYTES = 32;

@@ -17,17 +17,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Decides which records a user may submit in her session: her own, and those of signers that have
- * no session. It lists the allowed signers instead of refusing other users, because a node that
- * lags, or was restored, does not know every user.
- */
+/// Decides which records a user may submit in her session: her own, and those of signers that have
+/// no session. It lists the allowed signers instead of refusing other users, because a node that
+/// lags, or was restored, does not know every user.
 final class RecordPolicy {
 
-  /**
-   * The type of a pin's renewal. Its text is another record, which clients accept by its signature
-   * alone, so it could carry what a stolen key has signed.
-   */
+  /// The type of a pin's renewal. Its text is another record, which clients accept by its signature
+  /// alone, so it could carry what a stolen key has signed.
   static final int RENEWAL = 20;
 
   private final Roster roster;
@@ -40,7 +36,7 @@ final class RecordPolicy {
     this.application = application;
   }
 
-  /** Returns a test for which of these records the user may submit. */
+  /// Returns a test for which of these records the user may submit.
   Future<Predicate<SignedRecord>> allowed(Address user, List<? extends SignedRecord> records) {
     return roster
         .summary()
@@ -56,10 +52,8 @@ final class RecordPolicy {
                             || isOwn(user, record) && isForUsers(record, managed)));
   }
 
-  /**
-   * Whether only the application changes the members of a chat, as in the roster and in its own
-   * groups. A moderator could otherwise fill a group, or make himself hard to remove.
-   */
+  /// Whether only the application changes the members of a chat, as in the roster and in its own
+  /// groups. A moderator could otherwise fill a group, or make himself hard to remove.
   Future<Boolean> isManaged(Hash chat) {
     return chat.equals(network)
         ? Future.succeededFuture(true)
@@ -82,14 +76,14 @@ final class RecordPolicy {
         chat -> isRestored.test(chat) ? Future.succeededFuture(true) : isManaged(chat));
   }
 
-  /** Whether a key is that of the application, the root key, a node, or a link for nodes. */
+  /// Whether a key is that of the application, the root key, a node, or a link for nodes.
   private Future<Boolean> needsNoSession(Address key, RosterSummary summary) {
     return key.equals(application) || key.equals(summary.root()) || summary.node(key) != null
         ? Future.succeededFuture(true)
         : roster.isLinkForNodes(key);
   }
 
-  /** Includes the user's join of a listed group, which is signed with a key that anybody knows. */
+  /// Includes the user's join of a listed group, which is signed with a key that anybody knows.
   private static boolean isOwn(Address user, SignedRecord record) {
     return record.author().equals(user)
         || record instanceof MemberOp op
@@ -106,9 +100,7 @@ final class RecordPolicy {
     };
   }
 
-  /**
-   * Tests the distinct items one after the other, so that one request makes one query at a time.
-   */
+  /// Tests the distinct items one after the other, so that one request makes one query at a time.
   private static <T> Future<Set<T>> select(Stream<T> items, Function<T, Future<Boolean>> test) {
     Set<T> selected = new HashSet<>();
     return AsyncLoop.forEach(

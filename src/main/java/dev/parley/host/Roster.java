@@ -17,18 +17,16 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 
-/**
- * Reads the roster of the embedded node, and the creators of groups, from its store. Unlike the
- * HTTP API, the store tells a removed key from an unknown one. Thread-safe.
- */
+/// Reads the roster of the embedded node, and the creators of groups, from its store. Unlike the
+/// HTTP API, the store tells a removed key from an unknown one. Thread-safe.
 final class Roster {
 
   private static final long POLL_MS = 100;
 
-  /** How long a change at another instance may take to arrive by gossip. */
+  /// How long a change at another instance may take to arrive by gossip.
   private static final long GOSSIP_MS = 3_000;
 
-  /** How long to wait for a node that has just started to catch up with its peers. */
+  /// How long to wait for a node that has just started to catch up with its peers.
   private static final long CATCH_UP_MS = 60_000;
 
   private final Vertx vertx;
@@ -41,7 +39,7 @@ final class Roster {
     this.client = client;
   }
 
-  /** Returns a new client for one query, since a client is confined to one thread. */
+  /// Returns a new client for one query, since a client is confined to one thread.
   private ReaderClient reader() {
     return new ReaderClient(vertx, addresses, 1);
   }
@@ -54,14 +52,14 @@ final class Roster {
     return reader().rosterStatuses(List.of(key)).map(List::getFirst);
   }
 
-  /** Whether a key is that of a link for nodes, even of one that has ended. */
+  /// Whether a key is that of a link for nodes, even of one that has ended.
   Future<Boolean> isLinkForNodes(Address key) {
     return reader()
         .ask(new Query.InvitationOf(key, null))
         .map(offer -> offer.network() != null && offer.network().invitation().forNodes());
   }
 
-  /** Whether a member of a group has created it. The list of its ops begins with the create. */
+  /// Whether a member of a group has created it. The list of its ops begins with the create.
   Future<Boolean> hasCreated(Address member, Hash group) {
     return reader()
         .ask(new Query.GroupOps(member, group, 1, null))
@@ -72,10 +70,8 @@ final class Roster {
                 : Future.failedFuture(failure));
   }
 
-  /**
-   * Returns the status of a key. It is {@link RosterStatus#STRANGER} only once the node has caught
-   * up, since the node may be missing both an add and a removal until then. Blocks.
-   */
+  /// Returns the status of a key. It is [RosterStatus#STRANGER] only once the node has caught up,
+  /// since the node may be missing both an add and a removal until then. Blocks.
   RosterStatus awaitStatusOf(Address key) {
     for (long waitedMs = 0; waitedMs < CATCH_UP_MS; waitedMs += POLL_MS) {
       boolean hasCaughtUp = hasCaughtUp();
@@ -94,10 +90,8 @@ final class Roster {
     return roster.root() != null && (roster.nodes().size() == 1 || !await(client.isCatchingUp()));
   }
 
-  /**
-   * Returns the statuses of users who are expected to exist. If some are unknown, it waits for the
-   * adds that another instance may have just made. Blocks.
-   */
+  /// Returns the statuses of users who are expected to exist. If some are unknown, it waits for the
+  /// adds that another instance may have just made. Blocks.
   List<RosterStatus> awaitStatusesOf(List<Address> users) {
     for (long waitedMs = 0; ; waitedMs += POLL_MS) {
       List<RosterStatus> statuses = await(reader().rosterStatuses(users));

@@ -7,10 +7,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.Callable;
 
-/**
- * Runs procedures one at a time, in the order of the calls. Waiting ones hold no thread.
- * Thread-safe.
- */
+/// Runs procedures one at a time, in the order of the calls. Waiting ones hold no thread.
+/// Thread-safe.
 final class SerialExecutor {
 
   private final Vertx vertx;
@@ -22,7 +20,7 @@ final class SerialExecutor {
     this.procedures = procedures;
   }
 
-  /** Queues a procedure. The future completes on the caller's context. */
+  /// Queues a procedure. The future completes on the caller's context.
   synchronized <T> Future<T> call(Callable<T> procedure) {
     Context caller = vertx.getOrCreateContext();
     Future<T> result = queue.submit(() -> procedures.spawn(procedure));

@@ -16,10 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Makes a user's key work only together with her session, so that the application's logout revokes
- * it. Requests without a signature pass: they store nothing, and show nothing private.
- */
+/// Makes a user's key work only together with her session, so that the application's logout revokes
+/// it. Requests without a signature pass: they store nothing, and show nothing private.
 final class SessionGuard implements Guard {
 
   private final Sessions sessions;
@@ -27,9 +25,7 @@ final class SessionGuard implements Guard {
   private final RecordPolicy policy;
   private final Duration streamLifetime;
 
-  /**
-   * @param streamLifetime how long an event stream can outlive its session
-   */
+  /// @param streamLifetime how long an event stream can outlive its session
   SessionGuard(Sessions sessions, Roster roster, RecordPolicy policy, Duration streamLifetime) {
     this.sessions = sessions;
     this.roster = roster;
@@ -46,7 +42,7 @@ final class SessionGuard implements Guard {
     }
   }
 
-  /** Lets another instance join, which has no session. */
+  /// Lets another instance join, which has no session.
   private void requireLinkForNodes(AuthenticatedCall call, Address link, Runnable handler) {
     call.then(
         roster.isLinkForNodes(link),
@@ -88,7 +84,7 @@ final class SessionGuard implements Guard {
         });
   }
 
-  /** Applies the {@link RecordPolicy} to the endpoints whose new records can break it. */
+  /// Applies the [RecordPolicy] to the endpoints whose new records can break it.
   private Future<Boolean> isAllowed(AuthenticatedCall call) {
     return switch (call.endpoint()) {
       case OPS -> {

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the application whose session a request belongs to. Thread-safe. */
+/// Asks the application whose session a request belongs to. Thread-safe.
 final class Sessions {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChatHost.class);
 
-  /** Shorter than the web client's timeout. A waiting request holds some of the node's memory. */
+  /// Shorter than the web client's timeout. A waiting request holds some of the node's memory.
   private static final long TIMEOUT_SECONDS = 10;
 
   private final Function<RoutingContext, Future<@Nullable String>> userId;
@@ -31,15 +31,13 @@ final class Sessions {
     this.keys = keys;
   }
 
-  /** Returns the error for a failed lookup, which clients take for an outage. */
+  /// Returns the error for a failed lookup, which clients take for an outage.
   static HttpError outage() {
     return HttpError.because(ErrorCode.UNAVAILABLE, "the application cannot check the session now");
   }
 
-  /**
-   * Returns the account of the logged-in user; empty if there is none. The future completes on the
-   * caller's context, whichever thread completes the application's.
-   */
+  /// Returns the account of the logged-in user; empty if there is none. The future completes on the
+  /// caller's context, whichever thread completes the application's.
   Future<Optional<HostedAccount>> userOf(RoutingContext request) {
     Future<@Nullable String> answer =
         Future.succeededFuture(request)
@@ -56,7 +54,7 @@ final class Sessions {
         .andThen(result -> report(result.cause()));
   }
 
-  /** Logs only the first failure of an outage, since every request repeats it. */
+  /// Logs only the first failure of an outage, since every request repeats it.
   private void report(@Nullable Throwable failure) {
     boolean wasFailing = isFailing.getAndSet(failure != null);
     if (failure != null && !wasFailing) {

@@ -20,29 +20,27 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Counts a user's unread messages. The node's counts include what the web client hides or mutes,
- * and the user could never clear that. So they are corrected by her shared settings, which only her
- * secret decrypts. Thread-safe; the methods block.
- */
+/// Counts a user's unread messages. The node's counts include what the web client hides or mutes,
+/// and the user could never clear that. So they are corrected by her shared settings, which only
+/// her secret decrypts. Thread-safe; the methods block.
 final class UnreadCounter {
 
   private static final int PAGE = 200;
 
-  /** Bounds the work for one count, since any user can add another to any number of groups. */
+  /// Bounds the work for one count, since any user can add another to any number of groups.
   private static final int MAX_CHATS = 200;
 
   private static final int MAX_SETTINGS_PAGES = 50;
 
   private static final int CACHE_BYTES = 4 << 20;
 
-  /** The heap that a cached entry needs besides its settings. */
+  /// The heap that a cached entry needs besides its settings.
   private static final int ENTRY_BYTES = 256;
 
   private final ParleyClientImpl application;
   private final Roster roster;
 
-  /** The settings by the id of the newest message in their user's own dialog. */
+  /// The settings by the id of the newest message in their user's own dialog.
   private final Cache<Hash, SharedSettings> cache =
       Caffeine.newBuilder()
           .maximumWeight(CACHE_BYTES)
@@ -93,9 +91,7 @@ final class UnreadCounter {
     return settings;
   }
 
-  /**
-   * Leaves out the messages of blocked people, and those that the user has deleted with the chat.
-   */
+  /// Leaves out the messages of blocked people, and those that the user has deleted with the chat.
   private static int countShown(
       ParleyClientImpl client, Conversation chat, SharedSettings settings) {
     Recipient with = chat.recipient();
@@ -114,7 +110,7 @@ final class UnreadCounter {
             .count();
   }
 
-  /** Streams the messages of a chat, and fetches their pages on demand. */
+  /// Streams the messages of a chat, and fetches their pages on demand.
   private static Stream<Message> newestFirst(
       ParleyClientImpl client, Recipient chat, int maxPages) {
     MessageFilter first = MessageFilter.latest(PAGE);

@@ -1,6 +1,4 @@
-/**
- * Lets the users of an embedding application chat by its own login; start with {@link ChatHost}.
- */
+/// Lets the users of an embedding application chat by its own login; start with [ChatHost].
 @NullMarked
 package dev.parley.host;
 

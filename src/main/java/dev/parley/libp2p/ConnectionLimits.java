@@ -1,18 +1,16 @@
 package dev.parley.libp2p;
 
-/**
- * Limits on the connections and streams of a host.
- *
- * @param lowWater how many connections are left after a trim
- * @param highWater how many connections start a trim
- * @param hardLimit how many connections there are at most; more are not accepted
- * @param perAddress how many connections one IP address (of IPv6, one /64) may hold; also its rate
- *     limit: a burst of twice this many connects, then this many every 4 seconds
- * @param pendingInbound how many accepted links may be in their handshake
- * @param streamsPerConnection how many streams a peer may hold open on one connection
- * @param hostMemory how many unread and unsent bytes the streams of all connections may hold; by
- *     default a tenth of the heap
- */
+/// Limits on the connections and streams of a host.
+///
+/// @param lowWater how many connections are left after a trim
+/// @param highWater how many connections start a trim
+/// @param hardLimit how many connections there are at most; more are not accepted
+/// @param perAddress how many connections one IP address (of IPv6, one /64) may hold; also its rate
+///   limit: a burst of twice this many connects, then this many every 4 seconds
+/// @param pendingInbound how many accepted links may be in their handshake
+/// @param streamsPerConnection how many streams a peer may hold open on one connection
+/// @param hostMemory how many unread and unsent bytes the streams of all connections may hold; by
+///   default a tenth of the heap
 public record ConnectionLimits(
     int lowWater,
     int highWater,
@@ -22,7 +20,7 @@ public record ConnectionLimits(
     int streamsPerConnection,
     long hostMemory) {
 
-  /** How many bytes a connection may hold in buffers, both directions together. */
+  /// How many bytes a connection may hold in buffers, both directions together.
   public static final int CONNECTION_MEMORY = 16 << 20;
 
   public static final ConnectionLimits DEFAULT =

@@ -5,15 +5,13 @@ import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.List;
 
-/**
- * Allow and deny lists for peers and networks, in both directions. Deny wins; a non-empty allow
- * list excludes all others.
- *
- * @param allowedNetworks the only networks to talk to; none to talk to all
- * @param deniedNetworks networks never to talk to
- * @param allowedPeers the only peers to talk to; none to talk to all
- * @param deniedPeers peers never to talk to
- */
+/// Allow and deny lists for peers and networks, in both directions. Deny wins; a non-empty allow
+/// list excludes all others.
+///
+/// @param allowedNetworks the only networks to talk to; none to talk to all
+/// @param deniedNetworks networks never to talk to
+/// @param allowedPeers the only peers to talk to; none to talk to all
+/// @param deniedPeers peers never to talk to
 public record ConnectionRules(
     List<IpNetwork> allowedNetworks,
     List<IpNetwork> deniedNetworks,
@@ -38,7 +36,7 @@ public record ConnectionRules(
     return new ConnectionRules(allowedNetworks, deniedNetworks, allowedPeers, deniedPeers);
   }
 
-  /** Whether the rules allow an address. An address without an IP needs an empty allow list. */
+  /// Whether the rules allow an address. An address without an IP needs an empty allow list.
   public boolean allows(Multiaddr address) {
     IpNetwork ip = IpNetwork.of(address);
     if (ip == null) {
@@ -51,7 +49,7 @@ public record ConnectionRules(
     return !deniedPeers.contains(peer) && !isUnlisted(peer);
   }
 
-  /** Whether a non-empty allowlist excludes this peer. */
+  /// Whether a non-empty allowlist excludes this peer.
   public boolean isUnlisted(PeerId peer) {
     return !allowedPeers.isEmpty() && !allowedPeers.contains(peer);
   }

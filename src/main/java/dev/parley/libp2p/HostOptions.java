@@ -4,17 +4,15 @@ import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PrivateKey;
 import java.util.List;
 
-/**
- * Options of a host. The defaults suit a node on a small server.
- *
- * @param key the host's identity
- * @param listen the addresses to listen on; none for a host that only dials
- * @param announce the addresses to announce instead of those listened on; empty for the latter
- * @param agentVersion the name and version of the program, for identify
- * @param limits limits for peers
- * @param rules allow and deny lists
- * @param dialling how the host dials
- */
+/// Options of a host. The defaults suit a node on a small server.
+///
+/// @param key the host's identity
+/// @param listen the addresses to listen on; none for a host that only dials
+/// @param announce the addresses to announce instead of those listened on; empty for the latter
+/// @param agentVersion the name and version of the program, for identify
+/// @param limits limits for peers
+/// @param rules allow and deny lists
+/// @param dialling how the host dials
 public record HostOptions(
     PrivateKey key,
     List<Multiaddr> listen,

@@ -16,29 +16,26 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The factory for libp2p hosts. */
+/// The factory for libp2p hosts.
 public final class Libp2p {
 
   private Libp2p() {}
 
-  /**
-   * Starts a host on TCP and WebSocket, secured by Noise. Called in an event-loop verticle, it
-   * lives on the verticle's own loop and ends with it; elsewhere it gets a loop of its own and ends
-   * with Vert.x. The handlers of the returned future run on that loop, so they may call the host.
-   */
+  /// Starts a host on TCP and WebSocket, secured by Noise. Called in an event-loop verticle, it
+  /// lives on the verticle's own loop and ends with it; elsewhere it gets a loop of its own and
+  /// ends with Vert.x. The handlers of the returned future run on that loop, so they may call the
+  /// host.
   public static Future<Host> host(Vertx vertx, HostOptions options) {
     return host(vertx, options, _ -> {});
   }
 
-  /**
-   * Starts a host; {@code prepare} runs on its loop before it listens. Protocols that are added
-   * there are announced to the first peer already.
-   */
+  /// Starts a host; `prepare` runs on its loop before it listens. Protocols that are added there
+  /// are announced to the first peer already.
   public static Future<Host> host(Vertx vertx, HostOptions options, Consumer<Host> prepare) {
     return hostAfter(vertx, options, immediate(prepare));
   }
 
-  /** Starts a host that listens once the future of {@code prepare} has succeeded on its loop. */
+  /// Starts a host that listens once the future of `prepare` has succeeded on its loop.
   public static Future<Host> hostAfter(
       Vertx vertx, HostOptions options, Function<Host, Future<?>> prepare) {
     VertxLoop loop = VertxLoop.of(vertx);
@@ -50,7 +47,7 @@ public final class Libp2p {
     return started.future();
   }
 
-  /** Loads native libraries, which blocks on the disk. */
+  /// Loads native libraries, which blocks on the disk.
   private static @Nullable Void load() {
     Noise.load();
     return null;
@@ -73,7 +70,7 @@ public final class Libp2p {
     return host(loop, transport, security, options, _ -> {});
   }
 
-  /** Starts a host on a custom transport; {@code prepare} runs before it listens. */
+  /// Starts a host on a custom transport; `prepare` runs before it listens.
   public static Future<Host> host(
       Loop loop,
       Transport transport,

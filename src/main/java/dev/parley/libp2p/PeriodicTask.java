@@ -1,6 +1,6 @@
 package dev.parley.libp2p;
 
-/** A task that runs periodically; the period begins when the last run has ended. */
+/// A task that runs periodically; the period begins when the last run has ended.
 final class PeriodicTask implements Loop.Timer {
 
   private final Loop loop;

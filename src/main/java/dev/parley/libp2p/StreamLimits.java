@@ -1,6 +1,6 @@
 package dev.parley.libp2p;
 
-/** The maximum number of open streams per protocol and peer, in each direction. */
+/// The maximum number of open streams per protocol and peer, in each direction.
 public record StreamLimits(int inbound, int outbound) {
 
   public static final StreamLimits DEFAULT = new StreamLimits(32, 64);

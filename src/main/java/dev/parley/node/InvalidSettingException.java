@@ -3,7 +3,7 @@ package dev.parley.node;
 import dev.parley.base.ParleyException;
 import dev.parley.base.Stable;
 
-/** A setting is invalid. The message names it, its source and what would be valid. */
+/// A setting is invalid. The message names it, its source and what would be valid.
 @Stable
 public final class InvalidSettingException extends ParleyException {
 

@@ -8,32 +8,28 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs a node with the verticle's JSON configuration; see {@link ParleyOptions#fromJson}. The
- * launcher of Vert.x can start it.
- *
- * <p>A deployment runs one node, whatever its number of instances: a data directory has only one
- * writer, and the node deploys an HTTP verticle for each core by itself.
- */
+/// Runs a node with the verticle's JSON configuration; see [ParleyOptions#fromJson]. The launcher
+/// of Vert.x can start it.
+///
+/// A deployment runs one node, whatever its number of instances: a data directory has only one
+/// writer, and the node deploys an HTTP verticle for each core by itself.
 @Stable
 public final class ParleyVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(ParleyVerticle.class);
 
-  /** The name of a local map whose keys are the deployments that have a node. */
+  /// The name of a local map whose keys are the deployments that have a node.
   private static final String DEPLOYMENTS = "dev.parley.deployments";
 
   private volatile @Nullable Parley node;
 
-  /** Creates the verticle; the node starts when it is deployed. */
+  /// Creates the verticle; the node starts when it is deployed.
   public ParleyVerticle() {}
 
-  /**
-   * Returns the node that this instance has started.
-   *
-   * @throws IllegalStateException before the deployment has succeeded, and if another instance of
-   *     the same deployment has started the node
-   */
+  /// Returns the node that this instance has started.
+  ///
+  /// @throws IllegalStateException before the deployment has succeeded, and if another instance of
+  ///   the same deployment has started the node
   public Parley node() {
     if (node == null) {
       throw new IllegalStateException("this instance of the verticle has not started a node");
@@ -77,7 +73,7 @@ public final class ParleyVerticle extends VerticleBase {
     }
   }
 
-  /** Vert.x has stopped the node already, as a child of this verticle. */
+  /// Vert.x has stopped the node already, as a child of this verticle.
   @Override
   public Future<?> stop() {
     deployments().remove(deploymentID());

@@ -1,11 +1,8 @@
-/**
- * The API for embedding a node; start with {@link Parley}.
- *
- * <p>Four verticles do the main work, and talk over the event bus: {@code http} authenticates and
- * serves clients, {@code store} persists records, {@code gossip} broadcasts them, and {@code sync}
- * reconciles them with peers. {@link dev.parley.node.startup.NodeParts} lists all components in
- * start order.
- */
+/// The API for embedding a node; start with [Parley].
+///
+/// Four verticles do the main work, and talk over the event bus: `http` authenticates and serves
+/// clients, `store` persists records, `gossip` broadcasts them, and `sync` reconciles them with
+/// peers. [dev.parley.node.startup.NodeParts] lists all components in start order.
 @NullMarked
 package dev.parley.node;
 

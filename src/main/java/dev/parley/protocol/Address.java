@@ -3,7 +3,7 @@ package dev.parley.protocol;
 import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 
-/** A user: the last 20 bytes of Keccak-256 over an uncompressed secp256k1 public key. */
+/// A user: the last 20 bytes of Keccak-256 over an uncompressed secp256k1 public key.
 @Stable
 public final class Address extends Bytes {
 
@@ -13,12 +13,12 @@ public final class Address extends Bytes {
     super(value);
   }
 
-  /** Wraps {@code value} without copying. */
+  /// Wraps `value` without copying.
   public static Address of(byte[] value) {
     return new Address(exactly(LENGTH, value, "address"));
   }
 
-  /** Parses {@code 0x} and 40 hex digits of any case. */
+  /// Parses `0x` and 40 hex digits of any case.
   public static Address parse(String text) {
     if (!text.startsWith("0x")) {
       throw new MalformedException("address", "must be 0x and 40 hex digits");
@@ -26,7 +26,7 @@ public final class Address extends Bytes {
     return new Address(parseHex(text, 2, LENGTH, "address"));
   }
 
-  /** {@code 0x} and 40 lowercase hex digits: the form that is signed. */
+  /// `0x` and 40 lowercase hex digits: the form that is signed.
   @Override
   public String toString() {
     return "0x" + toHex();

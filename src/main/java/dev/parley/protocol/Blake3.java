@@ -2,7 +2,7 @@ package dev.parley.protocol;
 
 import org.bouncycastle.crypto.digests.Blake3Digest;
 
-/** BLAKE3-256 without a key. */
+/// BLAKE3-256 without a key.
 public final class Blake3 {
 
   private static final int LENGTH = 32;
@@ -19,7 +19,7 @@ public final class Blake3 {
     return hasher.digest();
   }
 
-  /** Hashes data incrementally. */
+  /// Hashes data incrementally.
   public static final class Hasher {
 
     private final Blake3Digest digest = new Blake3Digest(Byte.SIZE * LENGTH);
@@ -32,7 +32,7 @@ public final class Blake3 {
       digest.update(input, offset, length);
     }
 
-    /** Returns the hash. The hasher must not be used afterwards. */
+    /// Returns the hash. The hasher must not be used afterwards.
     public byte[] digest() {
       byte[] hash = new byte[LENGTH];
       digest.doFinal(hash, 0);

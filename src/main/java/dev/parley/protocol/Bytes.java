@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** An immutable byte string with value equality and unsigned lexicographic order. */
+/// An immutable byte string with value equality and unsigned lexicographic order.
 @Stable
 public class Bytes implements Comparable<Bytes> {
 
@@ -16,12 +16,12 @@ public class Bytes implements Comparable<Bytes> {
 
   private final byte[] value;
 
-  /** Takes ownership of {@code value}: the caller no longer changes it. */
+  /// Takes ownership of `value`: the caller no longer changes it.
   protected Bytes(byte[] value) {
     this.value = value;
   }
 
-  /** Wraps {@code value} without copying: the caller no longer changes it. */
+  /// Wraps `value` without copying: the caller no longer changes it.
   public static Bytes of(byte[] value) {
     return value.length == 0 ? EMPTY : new Bytes(value);
   }
@@ -61,12 +61,12 @@ public class Bytes implements Comparable<Bytes> {
     return value.length == 0;
   }
 
-  /** Returns a copy that the caller may change. */
+  /// Returns a copy that the caller may change.
   public final byte[] toArray() {
     return value.clone();
   }
 
-  /** Returns the bytes without copying, for hot paths. The caller must not change them. */
+  /// Returns the bytes without copying, for hot paths. The caller must not change them.
   public final byte[] view() {
     return value;
   }

@@ -4,13 +4,13 @@ import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import java.util.Locale;
 
-/** The kind of a chat; the ordinal is its number on the wire. */
+/// The kind of a chat; the ordinal is its number on the wire.
 @Stable
 public enum ChatKind {
   DM,
   GROUP,
   CHANNEL,
-  /** The roster of a private network. It has ops, but no messages. */
+  /// The roster of a private network. It has ops, but no messages.
   NETWORK;
 
   private static final ChatKind[] ALL = values();
@@ -24,7 +24,7 @@ public enum ChatKind {
     return ALL[number];
   }
 
-  /** Returns the name in JSON. */
+  /// Returns the name in JSON.
   @Override
   public String toString() {
     return text;

@@ -3,7 +3,7 @@ package dev.parley.protocol;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Derives ids: BLAKE3 over a domain string, a zero byte and the parts. */
+/// Derives ids: BLAKE3 over a domain string, a zero byte and the parts.
 public final class Ids {
 
   private static final byte[] DM = prefix("p2p-mes/dm/1");
@@ -17,12 +17,12 @@ public final class Ids {
 
   private Ids() {}
 
-  /** The chat id of two users, in any order. */
+  /// The chat id of two users, in any order.
   public static Hash dmChat(Address one, Address other) {
     return one.compareTo(other) <= 0 ? hash(DM, one, other) : hash(DM, other, one);
   }
 
-  /** The group or channel that only {@code creator} can make with {@code nonce}. */
+  /// The group or channel that only `creator` can make with `nonce`.
   public static Hash groupChat(Address creator, ChatKind kind, Bytes nonce) {
     byte[] unique = new byte[1 + nonce.length()];
     unique[0] = (byte) kind.ordinal();
@@ -46,12 +46,12 @@ public final class Ids {
     return hash(FILE_REF, author, fileId);
   }
 
-  /** The key of a user's identity record. */
+  /// The key of a user's identity record.
   public static Hash identity(Address author) {
     return hash(IDENTITY, author, Bytes.EMPTY);
   }
 
-  /** The key of a user's read position in a chat. */
+  /// The key of a user's read position in a chat.
   public static Hash read(Hash chat, Address author) {
     return hash(READ, chat, author);
   }

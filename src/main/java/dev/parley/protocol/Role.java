@@ -4,14 +4,14 @@ import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import java.util.Locale;
 
-/** The role that an op grants or revokes; the ordinal is its number on the wire. */
+/// The role that an op grants or revokes; the ordinal is its number on the wire.
 @Stable
 public enum Role {
   MEMBER,
   ADMIN,
-  /** The key of a link. It may only add others, and is no member. */
+  /// The key of a link. It may only add others, and is no member.
   INVITATION,
-  /** A node of a private network. It may only add invitations, and is no member. */
+  /// A node of a private network. It may only add invitations, and is no member.
   NODE;
 
   private static final Role[] ALL = values();
@@ -25,12 +25,12 @@ public enum Role {
     return ALL[number];
   }
 
-  /** Returns whether this role is {@link #INVITATION} or {@link #NODE}. */
+  /// Returns whether this role is [#INVITATION] or [#NODE].
   public boolean isLimited() {
     return this == INVITATION || this == NODE;
   }
 
-  /** Returns the name in JSON. */
+  /// Returns the name in JSON.
   @Override
   public String toString() {
     return text;

@@ -4,13 +4,13 @@ import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import java.util.Arrays;
 
-/** A recoverable ECDSA signature: {@code r[32] || s[32] || v[1]}, s low, v one of 0, 1, 27, 28. */
+/// A recoverable ECDSA signature: `r[32] || s[32] || v[1]`, s low, v one of 0, 1, 27, 28.
 @Stable
 public final class Signature extends Bytes {
 
   public static final int LENGTH = 65;
 
-  /** Half the order of secp256k1. With a larger s, each text would have two signatures. */
+  /// Half the order of secp256k1. With a larger s, each text would have two signatures.
   private static final byte[] HALF_ORDER =
       parseHex(
           "7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0", 0, 32, "half order");
@@ -19,7 +19,7 @@ public final class Signature extends Bytes {
     super(value);
   }
 
-  /** Wraps {@code value} without copying; refuses a high s and an unknown v. */
+  /// Wraps `value` without copying; refuses a high s and an unknown v.
   public static Signature of(byte[] value) {
     exactly(LENGTH, value, "sig");
     if (Arrays.compareUnsigned(value, 32, 64, HALF_ORDER, 0, 32) > 0) {
@@ -32,12 +32,12 @@ public final class Signature extends Bytes {
     return new Signature(value);
   }
 
-  /** Parses 130 hex digits, with or without {@code 0x}. */
+  /// Parses 130 hex digits, with or without `0x`.
   public static Signature parse(String text) {
     return of(parseHex(text, text.startsWith("0x") ? 2 : 0, LENGTH, "sig"));
   }
 
-  /** Returns the recovery id that v claims: 0 or 1. */
+  /// Returns the recovery id that v claims: 0 or 1.
   public int recoveryId() {
     int v = at(64);
     return v >= 27 ? v - 27 : v;

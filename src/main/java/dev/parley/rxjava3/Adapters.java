@@ -12,10 +12,8 @@ import io.vertx.rxjava3.SingleHelper;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Turns calls of the API with futures into cold sources: each subscription makes the call anew, and
- * gets as an error what the call throws.
- */
+/// Turns calls of the API with futures into cold sources: each subscription makes the call anew,
+/// and gets as an error what the call throws.
 final class Adapters {
 
   private Adapters() {}

@@ -13,7 +13,7 @@ import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Single;
 import java.util.List;
 
-/** {@link dev.parley.client.chat.Outbox} for RxJava 3: a persistent queue of outgoing messages. */
+/// [dev.parley.client.chat.Outbox] for RxJava 3: a persistent queue of outgoing messages.
 @Preview
 public final class Outbox {
 
@@ -23,42 +23,42 @@ public final class Outbox {
     this.delegate = delegate;
   }
 
-  /** Creates the outbox in the client's storage. */
+  /// Creates the outbox in the client's storage.
   public static Outbox create(ChatClient chat, Listener listener) {
     return new Outbox(dev.parley.client.chat.Outbox.create(chat.getDelegate(), listener));
   }
 
-  /** Resumes sending the entries of earlier runs. */
+  /// Resumes sending the entries of earlier runs.
   public Completable start() {
     return completable(delegate::start);
   }
 
-  /** Queues a message, and succeeds when it is stored. */
+  /// Queues a message, and succeeds when it is stored.
   public Single<Entry> add(Recipient chat, Outgoing message) {
     return single(() -> delegate.add(chat, message));
   }
 
-  /** Queues any other content, such as a reaction, an edit, a delete or a timer. */
+  /// Queues any other content, such as a reaction, an edit, a delete or a timer.
   public Single<Entry> add(Recipient chat, Content content) {
     return single(() -> delegate.add(chat, content));
   }
 
-  /** Lists the entries that are not sent yet. */
+  /// Lists the entries that are not sent yet.
   public Single<List<Entry>> entries() {
     return single(delegate::entries);
   }
 
-  /** Removes the entries of a chat that no node can have received, and returns them. */
+  /// Removes the entries of a chat that no node can have received, and returns them.
   public Single<List<Entry>> cancel(Recipient chat) {
     return single(() -> delegate.cancel(chat));
   }
 
-  /** Retries all entries now. */
+  /// Retries all entries now.
   public Completable retry() {
     return completable(delegate::retry);
   }
 
-  /** Completes when each entry has been sent, was rejected, or is waiting for a retry. */
+  /// Completes when each entry has been sent, was rejected, or is waiting for a retry.
   public Completable flush() {
     return completable(delegate::flush);
   }

@@ -18,10 +18,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/**
- * A message of 256 bytes through a router, out of RPCs of a hundred: read, looked up, judged,
- * delivered, and passed on to so many peers.
- */
+/// A message of 256 bytes through a router, out of RPCs of a hundred: read, looked up, judged,
+/// delivered, and passed on to so many peers.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)

@@ -23,11 +23,9 @@ import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Messages of 256 bytes between two hosts on sockets, each on a loop of its own: {@code mvn -o
- * test-compile exec:exec -Dexec.mainClass=…}, or from an IDE. What it prints is processor time as
- * well, for machines that are busy with other things.
- */
+/// Messages of 256 bytes between two hosts on sockets, each on a loop of its own: `mvn -o
+/// test-compile exec:exec -Dexec.mainClass=…`, or from an IDE. What it prints is processor time as
+/// well, for machines that are busy with other things.
 public final class GossipThroughput {
 
   private static final int LENGTH = 256;

@@ -21,15 +21,13 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/**
- * What idle connections cost in memory. One process has a single host and is measured; another one
- * has as many hosts as there are connections. Once the many dial the one, once the one dials them.
- */
+/// What idle connections cost in memory. One process has a single host and is measured; another one
+/// has as many hosts as there are connections. Once the many dial the one, once the one dials them.
 final class IdleConnections {
 
   private IdleConnections() {}
 
-  /** The memory of a connection at the accepting and at the dialling side. */
+  /// The memory of a connection at the accepting and at the dialling side.
   static String measure(int count) throws IOException, InterruptedException {
     return String.format(
         Locale.ROOT,
@@ -55,7 +53,7 @@ final class IdleConnections {
     }
   }
 
-  /** A process of this class. */
+  /// A process of this class.
   private static final class Child implements AutoCloseable {
 
     private final Process process;
@@ -78,7 +76,7 @@ final class IdleConnections {
               new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     }
 
-    /** The next line that is meant for the parent: logs go to the same place. */
+    /// The next line that is meant for the parent: logs go to the same place.
     String line() throws IOException {
       for (String line; (line = lines.readLine()) != null; ) {
         if (line.startsWith("> ")) {
@@ -162,7 +160,7 @@ final class IdleConnections {
     return await(address.future()).toString();
   }
 
-  /** What is in use on the heap, and what Netty holds beside it. */
+  /// What is in use on the heap, and what Netty holds beside it.
   private static long used() throws InterruptedException {
     long least = Long.MAX_VALUE;
     for (int i = 0; i < 5; i++) {

@@ -36,10 +36,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** A host of ours on a loop of its own, in this process. */
+/// A host of ours on a loop of its own, in this process.
 final class JavaBenchPeer implements BenchPeer {
 
-  /** What may wait for the network before a flood waits for it. */
+  /// What may wait for the network before a flood waits for it.
   private static final long MAX_QUEUED = 1 << 20;
 
   private static final int BATCH = 64;

@@ -7,7 +7,7 @@ import dev.parley.libp2p.interop.JsStack;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.List;
 
-/** A peer of js-libp2p, in a process of its own. */
+/// A peer of js-libp2p, in a process of its own.
 final class JsBenchPeer implements BenchPeer {
 
   private final JsPeer peer;

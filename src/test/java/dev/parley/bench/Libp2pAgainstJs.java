@@ -9,19 +9,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/**
- * Measures our hosts and those of js-libp2p over loopback, in one run, and prints a table. It needs
- * Node.js, as the tests do:
- *
- * <pre>{@code
- * mvn -q test-compile exec:exec -Dbench.main=dev.parley.bench.Libp2pAgainstJs -Dbench=full
- * }</pre>
- *
- * <p>{@code -Dbench=quick} does a tenth of the work, to see that it runs; {@code -Dbench="full
- * java->js3"} measures one pair. Messages have 256 bytes, are not signed and go to the one peer of
- * the mesh; the processor time of a message is that of both sides together. Round trips are of 32
- * bytes on a stream that is open.
- */
+/// Measures our hosts and those of js-libp2p over loopback, in one run, and prints a table. It
+/// needs Node.js, as the tests do:
+///
+/// ```
+/// mvn -q test-compile exec:exec -Dbench.main=dev.parley.bench.Libp2pAgainstJs -Dbench=full
+/// ```
+///
+/// `-Dbench=quick` does a tenth of the work, to see that it runs; `-Dbench="full java->js3"`
+/// measures one pair. Messages have 256 bytes, are not signed and go to the one peer of the mesh;
+/// the processor time of a message is that of both sides together. Round trips are of 32 bytes on a
+/// stream that is open.
 public final class Libp2pAgainstJs {
 
   private static final String TOPIC = "bench";
@@ -33,7 +31,7 @@ public final class Libp2pAgainstJs {
     this.scale = scale;
   }
 
-  /** A kind of peer, and how much of a thing it does in a few seconds. */
+  /// A kind of peer, and how much of a thing it does in a few seconds.
   private enum Kind {
     JAVA("java", JavaBenchPeer::new, 4_000, 1L << 30, 400_000, 2_000),
     JS2("js2", () -> new JsBenchPeer(JsStack.JS2), 1_000, 64L << 20, 10_000, 40),
@@ -147,7 +145,7 @@ public final class Libp2pAgainstJs {
     return same ? from.cpu() : from.cpu() + to.cpu();
   }
 
-  /** Connections of their own: peers that are connected do not dial each other again. */
+  /// Connections of their own: peers that are connected do not dial each other again.
   private static double handshakes(Pair pair, int count) {
     try (BenchPeer from = pair.from.start.get();
         BenchPeer to = pair.to.start.get()) {

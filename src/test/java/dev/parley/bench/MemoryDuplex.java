@@ -5,9 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
 
-/**
- * One end of a link that costs nothing: what is written is read at once, or when somebody reads.
- */
+/// One end of a link that costs nothing: what is written is read at once, or when somebody reads.
 final class MemoryDuplex implements Duplex {
 
   private MemoryDuplex other;

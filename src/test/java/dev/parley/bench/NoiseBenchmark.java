@@ -28,7 +28,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** What it costs to shake hands, both sides together, and to seal and open. */
+/// What it costs to shake hands, both sides together, and to seal and open.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -37,7 +37,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(1)
 public class NoiseBenchmark {
 
-  /** A link of two nodes in memory, and their loop. */
+  /// A link of two nodes in memory, and their loop.
   @State(Scope.Thread)
   public static class Nodes {
 
@@ -56,7 +56,7 @@ public class NoiseBenchmark {
     }
   }
 
-  /** A sealed channel, and what goes through it. */
+  /// A sealed channel, and what goes through it.
   @State(Scope.Thread)
   public static class Channel {
 
@@ -79,7 +79,7 @@ public class NoiseBenchmark {
     }
   }
 
-  /** The cipher alone, for the ratio. */
+  /// The cipher alone, for the ratio.
   @State(Scope.Thread)
   public static class BareCipher {
 

@@ -13,7 +13,7 @@ import dev.parley.protocol.records.SigningString;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 
-/** Messages of 256 bytes between many users; none of their signatures is genuine. */
+/// Messages of 256 bytes between many users; none of their signatures is genuine.
 final class SampleMessages {
 
   private static final int TEXT = 256;
@@ -40,14 +40,14 @@ final class SampleMessages {
     return node;
   }
 
-  /** One as a client's request makes it. */
+  /// One as a client's request makes it.
   Message unstamped() {
     Address from = users[random.nextInt(USERS / 2)];
     Address to = users[USERS / 2 + random.nextInt(USERS / 2)];
     return Message.dialog(to, 0, text(), Bytes.EMPTY, signed(from));
   }
 
-  /** One as it is stored. */
+  /// One as it is stored.
   Message stamped() {
     return unstamped().withHlc(Hlc.of(ts, 1));
   }

@@ -35,7 +35,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The writer, a record out of a batch: indexes, trees, one write to the database, one sync. */
+/// The writer, a record out of a batch: indexes, trees, one write to the database, one sync.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -49,7 +49,7 @@ public class WriterBenchmark {
   @Param("ALWAYS")
   private Durability durability;
 
-  /** How many records share one write and one fsync. */
+  /// How many records share one write and one fsync.
   @Param({"1", "8", "64", "512"})
   private int batch;
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code parley backup} and {@code parley restore}, with real nodes. */
+/// `parley backup` and `parley restore`, with real nodes.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class BackupCommandsTest {
@@ -204,7 +204,7 @@ class BackupCommandsTest {
         .isZero();
   }
 
-  /** A shell with the variables that the Debian package sets. */
+  /// A shell with the variables that the Debian package sets.
   private InProcessCli withSettings(String toml, Object... values) throws IOException {
     Path file =
         Files.writeString(directory.resolve("node.toml"), String.format(Locale.ROOT, toml, values));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the operator of a private node learns about its certificate. */
+/// What the operator of a private node learns about its certificate.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class CertificateDoctorTest {

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The commands for direct sessions, with somebody who types and a peer that is played. */
+/// The commands for direct sessions, with somebody who types and a peer that is played.
 public final class DirectConversation {
 
   private static final Pattern LISTENING = Pattern.compile("-- Listening on .*:(\\d+)");
@@ -40,7 +40,7 @@ public final class DirectConversation {
     return new Running(words);
   }
 
-  /** A command that runs. */
+  /// A command that runs.
   public static final class Running implements AutoCloseable {
 
     private final StringWriter screen = new StringWriter();
@@ -62,7 +62,7 @@ public final class DirectConversation {
       return Integer.parseInt(matcher.group(1));
     }
 
-    /** Somebody who connects. */
+    /// Somebody who connects.
     public RawPeer peer() throws IOException {
       peer = RawPeer.meet(port());
       return peer;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What commands download in a large group. Each command starts with what is on the disk. */
+/// What commands download in a large group. Each command starts with what is on the disk.
 @Tag("slow")
 class GroupDownloadTest {
 
@@ -55,7 +55,7 @@ class GroupDownloadTest {
     return result.out();
   }
 
-  /** A group in which the user has written. The others have no keys. */
+  /// A group in which the user has written. The others have no keys.
   private static String group(int members) {
     Stream<String> others =
         Stream.generate(() -> SigningKey.random().address().toString()).limit(members - 1);

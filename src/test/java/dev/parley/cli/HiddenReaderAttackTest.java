@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Attempts to add a reader whom a user of the terminal does not notice. */
+/// Attempts to add a reader whom a user of the terminal does not notice.
 @Tag("slow")
 class HiddenReaderAttackTest {
   private static final String PASSPHRASE = "secret";
@@ -64,7 +64,7 @@ class HiddenReaderAttackTest {
     club.close();
   }
 
-  /** Runs a chat command as Dora, and returns its standard error. */
+  /// Runs a chat command as Dora, and returns its standard error.
   private String notices(String command) {
     List<String> words = new ArrayList<>(List.of(("chat " + command).split(" ")));
     words.addAll(
@@ -100,7 +100,7 @@ class HiddenReaderAttackTest {
         await(ada.network().createListed(ChatKind.GROUP, "Juniors", true, false)).chat());
   }
 
-  /** Stores an op that follows the heads and is dated 40 days ago. */
+  /// Stores an op that follows the heads and is dated 40 days ago.
   private Hash backdate(SigningKey author, Hash group, Change change) {
     return store(author, group, change, await(ada.encrypted().readGroup(group)).heads(), 40);
   }

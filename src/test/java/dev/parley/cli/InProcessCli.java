@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 
-/** Runs {@code parley} commands in this JVM, with prepared input and captured output. */
+/// Runs `parley` commands in this JVM, with prepared input and captured output.
 public final class InProcessCli {
 
-  /** What one command left behind. */
+  /// What one command left behind.
   public record Result(int code, String out, String err) {
     public List<String> lines() {
       return out.lines().toList();
@@ -54,7 +54,7 @@ public final class InProcessCli {
     return this;
   }
 
-  /** Creates a key file that is quick to unlock, and returns its address. */
+  /// Creates a key file that is quick to unlock, and returns its address.
   public static String newKey(Path file, Map<String, String> passphrase) {
     InProcessCli shell = new InProcessCli().environment(passphrase);
     return shell.run("key", "new", "--light", "--key", file.toString()).lines().getFirst();
@@ -70,7 +70,7 @@ public final class InProcessCli {
     return new Result(code, out.toString(), err.toString());
   }
 
-  /** Runs a command that prints to a file. */
+  /// Runs a command that prints to a file.
   public Result runInto(File file, String... words) throws IOException {
     try (FileOutputStream out = new FileOutputStream(file)) {
       StringWriter err = new StringWriter();

@@ -8,12 +8,12 @@ import dev.parley.crypto.TestWallet;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 
-/** Makes what {@code parley key new} makes, without its cost. */
+/// Makes what `parley key new` makes, without its cost.
 public final class KeyFiles {
 
   private KeyFiles() {}
 
-  /** Returns the address of the new user. */
+  /// Returns the address of the new user.
   public static String create(String file, String passphrase) {
     return createKey(file, passphrase).address().toString();
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Listed groups and links with approval, in the terminal. */
+/// Listed groups and links with approval, in the terminal.
 @Tag("slow")
 class ListedGroupCommandsTest {
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Mallory gives himself names with which he could be taken for Bob, or for Alice herself. */
+/// Mallory gives himself names with which he could be taken for Bob, or for Alice herself.
 @Tag("slow")
 class LookalikeNameAttackTest {
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code parley save-keys}, and a new server from those keys. */
+/// `parley save-keys`, and a new server from those keys.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class LostServerTest {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code parley network remove} for people who have more than one key. */
+/// Tests `parley network remove` for people who have more than one key.
 @Tag("slow")
 class NetworkRemoveTest {
   private PrivateNetworkUsers club;

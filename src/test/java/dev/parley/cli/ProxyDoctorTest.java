@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code parley doctor} says about a private node behind the real nginx. */
+/// What `parley doctor` says about a private node behind the real nginx.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 @NeedsLinux
@@ -155,7 +155,7 @@ class ProxyDoctorTest {
     await().untilAsserted(() -> assertThat(said("second")).doesNotContain("unreachable"));
   }
 
-  /** Peers reach the first node only through the proxy, and it cannot dial them. */
+  /// Peers reach the first node only through the proxy, and it cannot dial them.
   private NodeOptions firstBehindProxy(NodeOptions usual) {
     JsonObject settings =
         new JsonObject()

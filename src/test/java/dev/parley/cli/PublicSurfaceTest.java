@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Compares what users can depend on with a checked-in list, so that each change is a decision. */
+/// Compares what users can depend on with a checked-in list, so that each change is a decision.
 class PublicSurfaceTest {
 
   private static final Path EXPECTED = Path.of("src/test/resources/public-surface.txt");
@@ -101,7 +101,7 @@ class PublicSurfaceTest {
     return argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
   }
 
-  /** Finds the entries of a table that exists only as source code. */
+  /// Finds the entries of a table that exists only as source code.
   private static Stream<String> inSource(String file, String regex, String format)
       throws IOException {
     return Pattern.compile(regex)

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An admin replaces a stolen key, with the command line. */
+/// An admin replaces a stolen key, with the command line.
 @Tag("slow")
 class ReplacedKeyCommandsTest {
   private static final String PASSPHRASE = "correct horse";
@@ -66,10 +66,8 @@ class ReplacedKeyCommandsTest {
     return result;
   }
 
-  /**
-   * Creates a key file, joins with the link that the admin's command printed, and returns the
-   * address.
-   */
+  /// Creates a key file, joins with the link that the admin's command printed, and returns the
+  /// address.
   private String joinWithNewKey(String file, Result replaced) {
     String address = KeyFiles.create(directory.resolve(file).toString(), PASSPHRASE);
     assertThat(attempt(file, "chat join " + replaced.out().strip()).err()).contains("--replace");

@@ -6,7 +6,7 @@ import dev.parley.cli.DirectConversation.Running;
 import dev.parley.compat.direct.RawPeer;
 import org.junit.jupiter.api.Test;
 
-/** A side that talks to the terminal instead of the person in front of it. */
+/// A side that talks to the terminal instead of the person in front of it.
 class TerminalInjectionAttackTest {
 
   @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A bot's script passes Eve's text to a command. She tries to make it send something else. */
+/// A bot's script passes Eve's text to a command. She tries to make it send something else.
 @Tag("slow")
 class TextAsArgumentAttackTest {
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client without an event loop: every future that it returns is complete. */
+/// The client without an event loop: every future that it returns is complete.
 @ExtendWith(VertxExtension.class)
 @Tag("slow")
 class BlockingClientTest {

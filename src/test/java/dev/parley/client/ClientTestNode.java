@@ -26,7 +26,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** An embedded node on a free port, for tests of the Java client and the commands. */
+/// An embedded node on a free port, for tests of the Java client and the commands.
 public final class ClientTestNode implements AutoCloseable {
 
   private final Vertx vertx = Vertx.vertx();
@@ -73,7 +73,7 @@ public final class ClientTestNode implements AutoCloseable {
     return new ClientTestNode(StoreOptions.at(data), limit, InstantSource.system());
   }
 
-  /** Starts a closed node again, with the same data, key and port. */
+  /// Starts a closed node again, with the same data, key and port.
   public ClientTestNode startAgain() {
     return successor.get();
   }
@@ -86,7 +86,7 @@ public final class ClientTestNode implements AutoCloseable {
     return peerId;
   }
 
-  /** Stores stamped records without a check of permissions, as if another node had sent them. */
+  /// Stores stamped records without a check of permissions, as if another node had sent them.
   public void receive(List<? extends SignedRecord> records) {
     for (int from = 0; from < records.size(); from += 500) {
       List<SignedRecord> some =

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A client of two nodes, of which the first one fails. */
+/// A client of two nodes, of which the first one fails.
 @ExtendWith(VertxExtension.class)
 class FailoverTest {
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first node keeps its connections open, and answers nothing any more. */
+/// The first node keeps its connections open, and answers nothing any more.
 @ExtendWith(VertxExtension.class)
 @Tag("slow")
 class HangingNodeTest {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What two users of a node hear of each other. */
+/// What two users of a node hear of each other.
 @ExtendWith(VertxExtension.class)
 class LiveEventsTest {
 

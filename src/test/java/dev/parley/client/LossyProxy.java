@@ -19,13 +19,13 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
-/** Passes requests on to a node. It can lose the answers to writes, which the node has done. */
+/// Passes requests on to a node. It can lose the answers to writes, which the node has done.
 public final class LossyProxy {
 
-  /** These use POST, but only read. */
+  /// These use POST, but only read.
   private static final Set<String> QUERIES = Set.of("/identities", "/compare");
 
-  /** How many more requests or answers are lost, and what happens after the last one. */
+  /// How many more requests or answers are lost, and what happens after the last one.
   private record Loss(int left, Runnable then) {
 
     static final Loss NONE = new Loss(0, () -> {});
@@ -59,27 +59,27 @@ public final class LossyProxy {
     losing = true;
   }
 
-  /** Loses the answers that say whether the node has a record. */
+  /// Loses the answers that say whether the node has a record.
   public void loseLookups() {
     losingLookups = true;
   }
 
-  /** Loses the next writes before they reach the node, and then runs a task. */
+  /// Loses the next writes before they reach the node, and then runs a task.
   public void loseNextWrites(int count, Runnable then) {
     lostWrites.set(new Loss(count, then));
   }
 
-  /** Loses the answers to the next writes, and then runs a task. */
+  /// Loses the answers to the next writes, and then runs a task.
   public void loseNextAnswers(int count, Runnable then) {
     lostAnswers.set(new Loss(count, then));
   }
 
-  /** Holds the next answer for a path back until a task is done. */
+  /// Holds the next answer for a path back until a task is done.
   public void beforeNextAnswer(String path, Supplier<Future<?>> task) {
     beforeAnswer.put(path, task);
   }
 
-  /** Holds the matching requests back, before they reach the node, until a future completes. */
+  /// Holds the matching requests back, before they reach the node, until a future completes.
   public void hold(BiPredicate<String, Buffer> pathAndBody, Future<?> until) {
     gate = (path, body) -> pathAndBody.test(path, body) ? until : Future.succeededFuture();
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Both kinds of client, in a process of their own that has HTTPS_PROXY. */
+/// Both kinds of client, in a process of their own that has HTTPS_PROXY.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class ProxiedClientTest {
@@ -62,7 +62,7 @@ class ProxiedClientTest {
         .hasSize(2);
   }
 
-  /** Asks each URL with each client, and prints how that has ended. */
+  /// Asks each URL with each client, and prints how that has ended.
   static final class Child {
 
     public static void main(String[] urls) {

@@ -7,7 +7,7 @@ import io.vertx.core.streams.ReadStream;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** What a program gets of a stream of events, in order. */
+/// What a program gets of a stream of events, in order.
 public final class ReceivedEvents {
 
   public static final String END = "end";
@@ -29,7 +29,7 @@ public final class ReceivedEvents {
     return type.cast(event);
   }
 
-  /** The text of the next event, which must be a message. */
+  /// The text of the next event, which must be a message.
   public String text() throws InterruptedException {
     return next(LiveEvent.NewMessage.class).message().text();
   }

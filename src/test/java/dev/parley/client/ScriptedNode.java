@@ -35,7 +35,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 
-/** A node whose event streams are written by the test. */
+/// A node whose event streams are written by the test.
 public final class ScriptedNode {
 
   private final NodeId id =
@@ -78,33 +78,33 @@ public final class ScriptedNode {
     return URI.create("http://127.0.0.1:" + server.actualPort());
   }
 
-  /** Waits for the next stream that a client opens. */
+  /// Waits for the next stream that a client opens.
   public Stream accept() throws InterruptedException {
     return Wait.next(streams);
   }
 
-  /** Ends like a killed process: all connections are lost, and new ones refused. */
+  /// Ends like a killed process: all connections are lost, and new ones refused.
   public void kill() {
     await(server.close());
     FreePort.awaitRefusal(server.actualPort());
   }
 
-  /** Comes back at the same address. */
+  /// Comes back at the same address.
   public void restart() {
     listen(server.actualPort());
   }
 
-  /** From now on, sends the headers of a stream only with its first event. */
+  /// From now on, sends the headers of a stream only with its first event.
   public void holdHeaders() {
     holdsHeaders = true;
   }
 
-  /** Refuses all streams from now on. */
+  /// Refuses all streams from now on.
   public void refuse(int status, String code) {
     refusal = new JsonObject().put("status", status).put("code", code);
   }
 
-  /** Accepts streams again, after it has refused one. */
+  /// Accepts streams again, after it has refused one.
   public void recover() throws InterruptedException {
     await().until(() -> refused.getCount() == 0);
     refusal = null;
@@ -119,7 +119,7 @@ public final class ScriptedNode {
     return Hlc.of(record.signed().originTs(), 0);
   }
 
-  /** The op that creates a group, as the node shows it. */
+  /// The op that creates a group, as the node shows it.
   public JsonObject founding(SigningKey creator, String title) {
     Bytes nonce = Bytes.of(new byte[Limits.NONCE_BYTES]);
     MemberOp op = record(creator, signed -> MemberOp.create(ChatKind.GROUP, nonce, title, signed));
@@ -137,13 +137,13 @@ public final class ScriptedNode {
     return identity.withHlc(stamp(identity));
   }
 
-  /** A message that was sent to this node. */
+  /// A message that was sent to this node.
   public Message message(SigningKey author, Address peer, String text) {
     Message message = record(author, signed -> Message.dialog(peer, 0, text, Bytes.EMPTY, signed));
     return message.withHlc(stamp(message));
   }
 
-  /** One client that listens. */
+  /// One client that listens.
   public record Stream(HttpServerRequest request, Promise<Void> closed) {
 
     static Stream of(HttpServerRequest request) {
@@ -152,7 +152,7 @@ public final class ScriptedNode {
       return new Stream(request, closed);
     }
 
-    /** Waits until the client has gone. */
+    /// Waits until the client has gone.
     public void awaitEnd() {
       await(closed.future());
     }
@@ -165,7 +165,7 @@ public final class ScriptedNode {
       return request.getParam("poll");
     }
 
-    /** Ends a poll, and closes its connection as a node does. */
+    /// Ends a poll, and closes its connection as a node does.
     public void endPoll(String cursor) {
       event(cursor, "end", new JsonObject().put("reason", "poll"));
       request.response().end().onComplete(_ -> request.connection().close());

@@ -14,10 +14,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
 
-/**
- * The connections of a client that a test steers. All requests go through a proxy, and the test
- * decides when a pause is over.
- */
+/// The connections of a client that a test steers. All requests go through a proxy, and the test
+/// decides when a pause is over.
 public final class SteeredHttp implements HttpTransport.Http {
 
   private final String proxy;
@@ -26,9 +24,7 @@ public final class SteeredHttp implements HttpTransport.Http {
   private final ParleyClientImpl client;
   private HttpTransport.Http real;
 
-  /**
-   * @param proxy gets a request for {@code http://HOST/PATH} with {@code /HOST/PATH} appended
-   */
+  /// @param proxy gets a request for `http://HOST/PATH` with `/HOST/PATH` appended
   public SteeredHttp(
       Vertx vertx, ClientOptions options, String proxy, LongFunction<Future<Void>> pauses) {
     this.proxy = proxy;
@@ -47,7 +43,7 @@ public final class SteeredHttp implements HttpTransport.Http {
     return client;
   }
 
-  /** Whether the client only waits for pauses and events. Ask on the event loop. */
+  /// Whether the client only waits for pauses and events. Ask on the event loop.
   public boolean isIdle() {
     // In this order, since a procedure starts a request before it waits.
     return client.procedures().isIdle() && running.get() == 0;

@@ -25,9 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The plaintext client omits the messages that a node lists although their authors may not write.
- */
+/// The plaintext client omits the messages that a node lists although their authors may not write.
 class UnauthorizedAuthorsTest {
 
   private static Vertx vertx;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The client refuses invalid responses of a node. */
+/// The client refuses invalid responses of a node.
 @ExtendWith(VertxExtension.class)
 class UntrustedNodeTest {
 

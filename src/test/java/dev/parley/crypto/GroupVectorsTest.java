@@ -37,7 +37,7 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The published groups: their ops byte by byte, and what these lead to. */
+/// The published groups: their ops byte by byte, and what these lead to.
 class GroupVectorsTest {
 
   private static final HexFormat HEX = HexFormat.of();

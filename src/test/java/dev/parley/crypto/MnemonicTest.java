@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MnemonicTest {
 
-  /** What Ethereum's development tools use everywhere. */
+  /// What Ethereum's development tools use everywhere.
   private static final String JUNK = "test test test test test test test test test test test junk";
 
   @ParameterizedTest

@@ -19,7 +19,7 @@ import org.web3j.crypto.ECDSASignature;
 import org.web3j.crypto.ECKeyPair;
 import org.web3j.crypto.Sign;
 
-/** Recovering a signer: what every write and every read costs before anything else. */
+/// Recovering a signer: what every write and every read costs before anything else.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)

@@ -9,12 +9,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A certificate that nobody vouches for, and its key. */
+/// A certificate that nobody vouches for, and its key.
 public final class SelfSigned {
 
   public static final String PASSWORD = "secret";
 
-  /** Files by subject, since keytool takes a second for each. */
+  /// Files by subject, since keytool takes a second for each.
   private static final Map<String, byte[]> CREATED = new ConcurrentHashMap<>();
 
   static {
@@ -24,16 +24,14 @@ public final class SelfSigned {
 
   private SelfSigned() {}
 
-  /** Creates a PKCS12 file for 127.0.0.1 in a directory. */
+  /// Creates a PKCS12 file for 127.0.0.1 in a directory.
   public static Path in(Path directory) throws IOException, InterruptedException {
     return in(directory, "ip:127.0.0.1");
   }
 
-  /**
-   * Creates a PKCS12 file in a directory.
-   *
-   * @param subject as keytool takes it, such as {@code dns:example.org}
-   */
+  /// Creates a PKCS12 file in a directory.
+  ///
+  /// @param subject as keytool takes it, such as `dns:example.org`
   public static Path in(Path directory, String subject) throws IOException, InterruptedException {
     Path store = directory.resolve("certificate.p12");
     if (CREATED.containsKey(subject)) {

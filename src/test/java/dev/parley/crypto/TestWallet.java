@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 
-/** Wallets that cost nothing to open, since most tests open them again and again. */
+/// Wallets that cost nothing to open, since most tests open them again and again.
 public final class TestWallet {
 
   private TestWallet() {}
 
-  /** Writes a new key. */
+  /// Writes a new key.
   public static SigningKey create(Path file, String passphrase) {
     SecureRandom random = new SecureRandom();
     SigningKey key = SigningKey.random(random);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The published examples of the protocol, every value of them. */
+/// The published examples of the protocol, every value of them.
 class VectorsTest {
 
   private static final HexFormat HEX = HexFormat.of();

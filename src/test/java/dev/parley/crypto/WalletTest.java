@@ -23,7 +23,7 @@ class WalletTest {
 
   private static final char[] PASSPHRASE = "correct horse, bättery".toCharArray();
 
-  /** The test vector of the Web3 Secret Storage definition. */
+  /// The test vector of the Web3 Secret Storage definition.
   private static final String PBKDF2 =
       """
       {"crypto": {"cipher": "aes-128-ctr",
@@ -36,7 +36,7 @@ class WalletTest {
        "id": "3198bc9c-6672-5ab3-d995-4942343ae5b6", "version": 3}
       """;
 
-  /** A wallet as web3.js writes it, with parameters to change. */
+  /// A wallet as web3.js writes it, with parameters to change.
   private static final String SCRYPT =
       """
       {"version": 3, "id": "04e9bcbb-96fa-497b-94d1-14df4cd20af6",

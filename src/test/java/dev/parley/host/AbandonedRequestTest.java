@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Anna closes her tab while the application looks up her session. That harms nobody. */
+/// Anna closes her tab while the application looks up her session. That harms nobody.
 class AbandonedRequestTest {
 
   private static final Duration LIFETIME = Duration.ofMillis(200);
@@ -130,7 +130,7 @@ class AbandonedRequestTest {
     }
   }
 
-  /** A session lookup that finishes only after the client has gone. */
+  /// A session lookup that finishes only after the client has gone.
   private Future<String> lookUpUntilClosed(RoutingContext routing) {
     Promise<String> user = Promise.promise();
     routing.addEndHandler(_ ->
@@ -153,12 +153,12 @@ class AbandonedRequestTest {
     await().pollInterval(Duration.ofMillis(2)).until(() -> finishedLookups.get() == count);
   }
 
-  /** Sends a message from the application, and returns its id. */
+  /// Sends a message from the application, and returns its id.
   private String post(Recipient to) {
     return await(test.host.chat().send(to, "text")).receipt().key().toHex();
   }
 
-  /** A signed GET on a connection of its own. */
+  /// A signed GET on a connection of its own.
   private final class Request implements AutoCloseable {
 
     private final Socket socket;
@@ -184,7 +184,7 @@ class AbandonedRequestTest {
       socket.getOutputStream().write(head.getBytes(UTF_8));
     }
 
-    /** Reads until the response contains a text, and returns all that was read. */
+    /// Reads until the response contains a text, and returns all that was read.
     String awaitText(String text) {
       await()
           .until(() -> {

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ChatHostTest {
 
-  /** A PNG of one pixel. */
+  /// A PNG of one pixel.
   private static final byte[] PICTURE =
       Base64.getDecoder()
           .decode(

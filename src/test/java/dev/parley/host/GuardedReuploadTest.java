@@ -29,10 +29,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The node is rolled back to before some records. To the node they are then new, just like those
- * that a thief signs with a stolen key.
- */
+/// The node is rolled back to before some records. To the node they are then new, just like those
+/// that a thief signs with a stolen key.
 class GuardedReuploadTest {
 
   private static TestHost test;
@@ -108,7 +106,7 @@ class GuardedReuploadTest {
         .toList();
   }
 
-  /** Returns for each record the code of its refusal, or else its status. */
+  /// Returns for each record the code of its refusal, or else its status.
   private static List<String> reupload(String id, String kind, List<JsonObject> records) {
     JsonObject body = JsonObject.of(kind, new JsonArray(records));
     return await(

@@ -12,9 +12,7 @@ class KeyDerivationTest {
 
   private final KeyDerivation keys = new KeyDerivation(Hash.parse("11".repeat(32)), new byte[32]);
 
-  /**
-   * Any change would lock all users of all applications out. The values are from OpenSSL's HKDF.
-   */
+  /// Any change would lock all users of all applications out. The values are from OpenSSL's HKDF.
   @Test
   void the_keys_never_change() {
     assertThat(keys.user("4711").privateKey().toHex())

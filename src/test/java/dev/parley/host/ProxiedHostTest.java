@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** The rate limits of an application behind a reverse proxy on the same machine. */
+/// The rate limits of an application behind a reverse proxy on the same machine.
 class ProxiedHostTest {
 
   @TempDir private Path data;
@@ -75,7 +75,7 @@ class ProxiedHostTest {
     }
   }
 
-  /** A large request with an invalid signature, which claims to come from this machine. */
+  /// A large request with an invalid signature, which claims to come from this machine.
   private static HttpRequest.Builder forged(TestHost test, URI chat) {
     return HttpRequest.newBuilder(chat.resolve("identities"))
         .POST(HttpRequest.BodyPublishers.ofString(" ".repeat(256 * 1024)))

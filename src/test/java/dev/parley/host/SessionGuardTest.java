@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Mallory has Anna's keys and a session of his own, but not hers. */
+/// Mallory has Anna's keys and a session of his own, but not hers.
 class SessionGuardTest {
 
   private static final String[] OWN_SCRIPT = {
@@ -102,7 +102,7 @@ class SessionGuardTest {
         .header("X-Sig-Version", "1");
   }
 
-  /** The web client takes only a 401 without the node's headers for a logout. */
+  /// The web client takes only a 401 without the node's headers for a logout.
   private static void assertAsksForLogin(HttpResponse<String> response) {
     assertThat(response.statusCode()).as(response.body()).isEqualTo(401);
     assertThat(response.headers().map()).doesNotContainKeys("x-date", "www-authenticate");

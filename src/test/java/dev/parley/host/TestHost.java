@@ -29,10 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * An application with a {@link ChatHost}. The Java client has no cookies, so each session is a path
- * prefix with a router of its own.
- */
+/// An application with a [ChatHost]. The Java client has no cookies, so each session is a path
+/// prefix with a router of its own.
 final class TestHost implements AutoCloseable {
 
   static final byte[] SECRET = new byte[32];
@@ -77,7 +75,7 @@ final class TestHost implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + port + prefix + "/");
   }
 
-  /** Returns the URL of the chat in the session of a user, or with null in none. */
+  /// Returns the URL of the chat in the session of a user, or with null in none.
   URI sessionOf(String id) {
     return mount(host.router(_ -> Future.succeededFuture(id), "/login"));
   }
@@ -90,19 +88,19 @@ final class TestHost implements AutoCloseable {
     return ParleyClientImpl.create(vertx, ClientOptions.of(url, key));
   }
 
-  /** Returns a client with a user's key in her own session. */
+  /// Returns a client with a user's key in her own session.
   ParleyClientImpl client(String id) {
     return client(sessionOf(id), account(id).key());
   }
 
-  /** Returns a new device of a user. */
+  /// Returns a new device of a user.
   ChatClientImpl device(String id) {
     ChatStorageImpl storage = ChatStorageImpl.inMemory();
     OwnKeys.supply(storage.keys(), account(id).secret().toArray());
     return ChatClientImpl.of(client(id), storage);
   }
 
-  /** Admits users, each with her id as her name. */
+  /// Admits users, each with her id as her name.
   void put(String... ids) {
     List.of(ids).forEach(id -> await(host.put(id, id)));
   }
@@ -113,7 +111,7 @@ final class TestHost implements AutoCloseable {
     return group;
   }
 
-  /** Whether the node tells a user in her own session that she was removed. */
+  /// Whether the node tells a user in her own session that she was removed.
   boolean isRemoved(String id) {
     return failure(client(id).conversations(1, null)) instanceof ApiException refusal
         && "removed".equals(refusal.problem().getString("reason"));
@@ -123,7 +121,7 @@ final class TestHost implements AutoCloseable {
     return new Recipient.Peer(host.address(id));
   }
 
-  /** Returns what a new device of a user reads in a chat. */
+  /// Returns what a new device of a user reads in a chat.
   List<String> texts(String id, Recipient chat) {
     return await(device(id).messages(chat, MessageFilter.latest(200))).page().messages().stream()
         .map(ChatMessage::text)

@@ -17,10 +17,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Nothing from outside does more to the decoders of keys, names and addresses than be refused: good
- * ones, mutated at random.
- */
+/// Nothing from outside does more to the decoders of keys, names and addresses than be refused:
+/// good ones, mutated at random.
 @Tag("slow")
 class DecoderFuzzTest {
 

@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** What js-libp2p writes, as it was recorded. */
+/// What js-libp2p writes, as it was recorded.
 public final class Libp2pVectors {
 
   private static final JsonNode ALL = read();
 
   private Libp2pVectors() {}
 
-  /** One value in hex, such as {@code yamux/fin_stream1}. */
+  /// One value in hex, such as `yamux/fin_stream1`.
   public static String hex(String section, String name) {
     return ALL.path(section).path(name).textValue();
   }

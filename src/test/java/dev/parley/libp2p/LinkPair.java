@@ -17,7 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** A link of a simulated network with both its ends in hand. */
+/// A link of a simulated network with both its ends in hand.
 public final class LinkPair {
 
   public static final SimOptions NEAR = SimOptions.DEFAULT.withLatency(Latency.fixed(5));
@@ -48,7 +48,7 @@ public final class LinkPair {
     far = accepted.getFirst();
   }
 
-  /** Lets time pass until something is so; fails if it never is. */
+  /// Lets time pass until something is so; fails if it never is.
   public void until(BooleanSupplier condition) {
     long end = time.now() + LONG_ENOUGH_MILLIS;
     while (!condition.getAsBoolean()) {
@@ -58,7 +58,7 @@ public final class LinkPair {
     }
   }
 
-  /** Lets what is under way arrive, and answers to it. */
+  /// Lets what is under way arrive, and answers to it.
   public void settle() {
     time.run(1_000);
   }
@@ -71,7 +71,7 @@ public final class LinkPair {
     return Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex.replace(" ", "")));
   }
 
-  /** All that a duplex reads from now on, in hex. */
+  /// All that a duplex reads from now on, in hex.
   public static StringBuilder readHex(Duplex duplex) {
     StringBuilder read = new StringBuilder();
     duplex.reader(bytes -> {
@@ -81,7 +81,7 @@ public final class LinkPair {
     return read;
   }
 
-  /** All that a duplex reads from now on, as text. */
+  /// All that a duplex reads from now on, as text.
   public static StringBuilder readText(Duplex duplex) {
     StringBuilder read = new StringBuilder();
     duplex.reader(bytes ->
@@ -90,7 +90,7 @@ public final class LinkPair {
     return read;
   }
 
-  /** What a duplex was closed with, once it is. */
+  /// What a duplex was closed with, once it is.
   public static List<Throwable> closings(Duplex duplex) {
     List<Throwable> closings = new ArrayList<>();
     duplex.closeHandler(closings::add);

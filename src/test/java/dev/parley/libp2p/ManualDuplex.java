@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
 
-/** A duplex that reads what a test feeds it, at once. */
+/// A duplex that reads what a test feeds it, at once.
 public final class ManualDuplex implements Duplex {
 
   private final ByteBuf unread = Unpooled.buffer();

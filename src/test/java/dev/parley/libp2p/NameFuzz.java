@@ -9,10 +9,8 @@ import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.keys.PublicKey;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Addresses, peer ids and keys under Jazzer; see {@link dev.parley.protocol.DecoderFuzz} for how to
- * run it.
- */
+/// Addresses, peer ids and keys under Jazzer; see [dev.parley.protocol.DecoderFuzz] for how to run
+/// it.
 class NameFuzz {
 
   @FuzzTest(maxDuration = "60s")

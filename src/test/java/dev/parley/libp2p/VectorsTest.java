@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Keys, names, signatures and addresses as the js implementation has them. */
+/// Keys, names, signatures and addresses as the js implementation has them.
 class VectorsTest {
 
   private static final HexFormat HEX = HexFormat.of();

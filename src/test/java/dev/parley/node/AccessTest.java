@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What makes a node local, private or open, and what its data directory remembers. */
+/// What makes a node local, private or open, and what its data directory remembers.
 @ExtendWith(VertxExtension.class)
 @Tag("slow")
 class AccessTest {

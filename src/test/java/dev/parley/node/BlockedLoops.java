@@ -15,23 +15,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Catches event loops that wait for the disk, for a lock, for another thread; and, if asked, those
- * that work on one thing for too long. A machine under load stops any thread for a while, so work
- * is measured in processor time.
- */
+/// Catches event loops that wait for the disk, for a lock, for another thread; and, if asked, those
+/// that work on one thing for too long. A machine under load stops any thread for a while, so work
+/// is measured in processor time.
 public final class BlockedLoops {
 
   private static final List<String> WAITING =
       List.of("org.rocksdb.", "jdk.internal.misc.Unsafe.park", "java.lang.Object.wait", "sleep");
 
-  /** When a server stops, Vert.x closes all its connections in one turn. */
+  /// When a server stops, Vert.x closes all its connections in one turn.
   private static final String STOPPING = "ConnectionGroup.shutdown";
 
   private static final long LIMIT_MILLIS = 100;
   private static final long SAMPLING_MILLIS = 20;
 
-  /** The processor time of a thread at the first and the latest check of one turn. */
+  /// The processor time of a thread at the first and the latest check of one turn.
   private record Turn(long firstSeenAt, long firstCpu, long latestCpu) {}
 
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
@@ -43,7 +41,7 @@ public final class BlockedLoops {
     this.work = work;
   }
 
-  /** Options of a Vert.x that looks at its event loops often. */
+  /// Options of a Vert.x that looks at its event loops often.
   public static VertxOptions options() {
     return new VertxOptions()
         .setBlockedThreadCheckInterval(SAMPLING_MILLIS)
@@ -52,12 +50,12 @@ public final class BlockedLoops {
         .setMaxEventLoopExecuteTimeUnit(TimeUnit.MILLISECONDS);
   }
 
-  /** Watches for loops that wait. What works long may be a class that is loaded once. */
+  /// Watches for loops that wait. What works long may be a class that is loaded once.
   public static BlockedLoops watch(Vertx vertx) {
     return new BlockedLoops(false).install(vertx);
   }
 
-  /** Watches for loops that wait, or work long. */
+  /// Watches for loops that wait, or work long.
   public static BlockedLoops watchWork(Vertx vertx) {
     return new BlockedLoops(true).install(vertx);
   }
@@ -67,7 +65,7 @@ public final class BlockedLoops {
     return this;
   }
 
-  /** What must not be found is a loop that has waited for 100 ms and still does. */
+  /// What must not be found is a loop that has waited for 100 ms and still does.
   private void look(BlockedThreadEvent event) {
     Thread thread = event.thread();
     if (!thread.getName().contains("eventloop")) {
@@ -85,10 +83,8 @@ public final class BlockedLoops {
     }
   }
 
-  /**
-   * The processor time of this turn, from its first check to its previous one. The current value
-   * counts only at the next check, because the turn may have ended just now.
-   */
+  /// The processor time of this turn, from its first check to its previous one. The current value
+  /// counts only at the next check, because the turn may have ended just now.
   private long millisOfWork(BlockedThreadEvent event) {
     long now = System.nanoTime();
     long cpu = threads.getThreadCpuTime(event.thread().threadId());

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Tests the detection of blocked event loops, on which other tests rely. */
+/// Tests the detection of blocked event loops, on which other tests rely.
 class BlockedLoopsTest {
 
   @Test
@@ -88,7 +88,7 @@ class BlockedLoopsTest {
     }
   }
 
-  /** Looks like a thread that the operating system does not schedule. */
+  /// Looks like a thread that the operating system does not schedule.
   private static void stallWithoutWork(long millis) {
     try (Selector selector = Selector.open()) {
       selector.select(millis);

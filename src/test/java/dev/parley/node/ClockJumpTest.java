@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One node of three whose clock is wrong for a while. */
+/// One node of three whose clock is wrong for a while.
 @Tag("slow")
 class ClockJumpTest {
 

@@ -67,7 +67,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node in two parts, one with the records and one with the clients, over a real cluster. */
+/// A node in two parts, one with the records and one with the clients, over a real cluster.
 @Tag("slow")
 @ExpectedErrors("now runs another network")
 class ClusterTest {
@@ -181,7 +181,7 @@ class ClusterTest {
     }
   }
 
-  /** The options of an open node that lists a sibling. */
+  /// The options of an open node that lists a sibling.
   private static NodeOptions open(String name, Parley sibling) {
     NodeOptions options = TestNetwork.options(directory.resolve(name)).withAccess(Access.OPEN);
     OtherNode listed = new OtherNode("https://chat.example.org", sibling.peerId());
@@ -263,7 +263,7 @@ class ClusterTest {
     assertThat(FileDirectory.in(directory.resolve("store")).file(file.ref())).exists();
   }
 
-  /** Sends a request that is signed as a record, or as a request if that is null. */
+  /// Sends a request that is signed as a record, or as a request if that is null.
   private static HttpResponse<byte[]> call(
       SigningKey key, String method, String path, byte[] body, FileRecord record) throws Exception {
     long ts = record == null ? System.currentTimeMillis() : record.signed().originTs();

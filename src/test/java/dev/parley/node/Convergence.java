@@ -23,12 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Checks that nodes hold the same records in every domain. */
+/// Checks that nodes hold the same records in every domain.
 public final class Convergence {
 
   private Convergence() {}
 
-  /** Waits for nodes that may run in other processes, by reading their data directories. */
+  /// Waits for nodes that may run in other processes, by reading their data directories.
   public static void awaitSame(List<Path> directories) {
     await()
         .atMost(Wait.LIMIT.multipliedBy(TestSize.of(1, 5)))
@@ -36,7 +36,7 @@ public final class Convergence {
         .untilAsserted(() -> assertSame(directories, Convergence::digests));
   }
 
-  /** Fails with the first domain that differs, and with what each node has in it. */
+  /// Fails with the first domain that differs, and with what each node has in it.
   static <N> void assertSame(Collection<N> nodes, Function<N, Map<Domain, RangeDigest>> digests) {
     Map<N, Map<Domain, RangeDigest>> all = new LinkedHashMap<>();
     nodes.forEach(node -> all.put(node, digests.apply(node)));
@@ -59,7 +59,7 @@ public final class Convergence {
     return digests;
   }
 
-  /** A chain of hashes will do, since all snapshots list the same records in the same order. */
+  /// A chain of hashes will do, since all snapshots list the same records in the same order.
   private static RangeDigest add(RangeDigest before, SignedRecord record) {
     Blake3.Hasher hasher = new Blake3.Hasher();
     hasher.update(before.hash().view());

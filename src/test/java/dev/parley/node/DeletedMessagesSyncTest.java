@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sync does not bring back what an author has deleted, or what has disappeared. */
+/// Sync does not bring back what an author has deleted, or what has disappeared.
 class DeletedMessagesSyncTest {
 
   private static final long MINUTE = 60_000;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that know only the URL of another node. */
+/// Nodes that know only the URL of another node.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class DialByUrlTest {
@@ -109,7 +109,7 @@ class DialByUrlTest {
         .contains("/ws/p2p/" + other.peerId());
   }
 
-  /** All nodes announce a port that accepts and never answers, as behind some firewalls. */
+  /// All nodes announce a port that accepts and never answers, as behind some firewalls.
   @Test
   void private_nodes_meet_by_their_urls_when_tcp_hangs_and_again_after_a_restart()
       throws IOException {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node of the roster fills the stores of the others with records of keys that it makes up. */
+/// A node of the roster fills the stores of the others with records of keys that it makes up.
 @Tag("slow")
 class DiskFloodAttackTest {
 

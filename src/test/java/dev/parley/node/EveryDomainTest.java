@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What must hold for every kind of record, also for one that is added later. */
+/// What must hold for every kind of record, also for one that is added later.
 class EveryDomainTest {
 
   private static final int DOMAINS = Domain.values().length;

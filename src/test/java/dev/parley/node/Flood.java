@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Messages of made-up keys, as the operator of a hostile node can store them. */
+/// Messages of made-up keys, as the operator of a hostile node can store them.
 public final class Flood {
 
   private static final int JUNK_BYTES = 60_000;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Admins on both sides of a partition undo each other's work, and one node helps them to cheat. */
+/// Admins on both sides of a partition undo each other's work, and one node helps them to cheat.
 class MutualRemovalAttackTest {
 
   private static final int HOSTILE = 2;

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The quota, the message days and a full disk, in a private network of real nodes. */
+/// The quota, the message days and a full disk, in a private network of real nodes.
 @Tag("slow")
 @ExpectedErrors("the disk is nearly full")
 class NetworkStorageTest {

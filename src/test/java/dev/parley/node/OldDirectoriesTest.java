@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A node starts on a data directory of each format that it supports, and has all its data. */
+/// A node starts on a data directory of each format that it supports, and has all its data.
 @ExtendWith(VertxExtension.class)
 @Tag("slow")
 class OldDirectoriesTest {

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Parley in a program that lacks some of its optional dependencies. */
+/// Parley in a program that lacks some of its optional dependencies.
 @Tag("slow")
 class OptionalLibrariesTest {
 
   @TempDir private Path directory;
 
-  /** Returns the reference of the commands. */
+  /// Returns the reference of the commands.
   public static final class Commands implements Function<Path, Object> {
 
     @Override
@@ -35,7 +35,7 @@ class OptionalLibrariesTest {
     assertThat(runWithout(Commands.class, "picocli", "jline")).asString().contains("parley --help");
   }
 
-  /** Runs code with the class path of the tests, except for the jars whose names begin so. */
+  /// Runs code with the class path of the tests, except for the jars whose names begin so.
   @SuppressWarnings("unchecked")
   private Object runWithout(Class<? extends Function<Path, Object>> code, String... jars)
       throws Exception {

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node inside a program. */
+/// A node inside a program.
 @Tag("slow")
 class ParleyTest {
 

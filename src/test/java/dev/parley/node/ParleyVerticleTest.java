@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that is deployed like any other verticle. */
+/// A node that is deployed like any other verticle.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class ParleyVerticleTest {

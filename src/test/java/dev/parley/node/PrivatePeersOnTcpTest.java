@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real nodes of a private network, which find each other without settings. */
+/// Real nodes of a private network, which find each other without settings.
 @ExtendWith(VertxExtension.class)
 @Tag("slow")
 class PrivatePeersOnTcpTest {

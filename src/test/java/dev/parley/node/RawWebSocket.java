@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import javax.net.ssl.SSLException;
 
-/** A WebSocket client that sends whatever a test says, valid or not. Blocks. */
+/// A WebSocket client that sends whatever a test says, valid or not. Blocks.
 final class RawWebSocket implements AutoCloseable {
 
   static final int CONTINUATION = 0;
@@ -22,7 +22,7 @@ final class RawWebSocket implements AutoCloseable {
   static final int PONG = 10;
   static final int FINAL = 0x80;
 
-  /** The first message of both sides of a libp2p connection. */
+  /// The first message of both sides of a libp2p connection.
   static final byte[] HELLO = "\u0013/multistream/1.0.0\n".getBytes(StandardCharsets.US_ASCII);
 
   private static final int TIMEOUT_MILLIS = 60_000;
@@ -39,7 +39,7 @@ final class RawWebSocket implements AutoCloseable {
     in = new DataInputStream(socket.getInputStream());
   }
 
-  /** Asks for an upgrade. The headers, each as {@code Name: value}, replace the usual ones. */
+  /// Asks for an upgrade. The headers, each as `Name: value`, replace the usual ones.
   static RawWebSocket open(int port, String... headers) throws IOException {
     return open(new Socket("127.0.0.1", port), "/", headers);
   }
@@ -62,7 +62,7 @@ final class RawWebSocket implements AutoCloseable {
     return opened;
   }
 
-  /** The status line and the headers of the response. */
+  /// The status line and the headers of the response.
   String head() throws IOException {
     StringBuilder read = new StringBuilder();
     while (head == null) {
@@ -76,13 +76,13 @@ final class RawWebSocket implements AutoCloseable {
     return Integer.parseInt(head().split(" ")[1]);
   }
 
-  /** The body of a refusal. */
+  /// The body of a refusal.
   String body() throws IOException {
     int length = Integer.parseInt(head().replaceAll("(?is).*content-length: (\\d+).*", "$1"));
     return new String(in.readNBytes(length), StandardCharsets.UTF_8);
   }
 
-  /** Whether the libp2p host begins its handshake, and does not close the connection. */
+  /// Whether the libp2p host begins its handshake, and does not close the connection.
   boolean isAdmitted() throws IOException {
     try {
       if (status() != 101) {
@@ -99,7 +99,7 @@ final class RawWebSocket implements AutoCloseable {
     sendRaw(frame(firstByte, payload));
   }
 
-  /** A short frame. Its mask is zero, which leaves the payload as it is. */
+  /// A short frame. Its mask is zero, which leaves the payload as it is.
   static byte[] frame(int firstByte, byte[] payload) {
     return ByteBuffer.allocate(6 + payload.length)
         .put((byte) firstByte)
@@ -113,13 +113,13 @@ final class RawWebSocket implements AutoCloseable {
     socket.getOutputStream().write(bytes);
   }
 
-  /** Reads a short frame. */
+  /// Reads a short frame.
   Frame read() throws IOException {
     int opcode = in.readUnsignedByte() & 0xf;
     return new Frame(opcode, in.readNBytes(in.readUnsignedByte()));
   }
 
-  /** Waits until the node closes the connection; what it has sent until then. */
+  /// Waits until the node closes the connection; what it has sent until then.
   byte[] awaitClose() throws IOException {
     ByteArrayOutputStream rest = new ByteArrayOutputStream();
     try {

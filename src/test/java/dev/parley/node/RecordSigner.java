@@ -26,7 +26,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A user who creates records with valid signatures, but without the timestamps that nodes add. */
+/// A user who creates records with valid signatures, but without the timestamps that nodes add.
 public final class RecordSigner {
 
   private static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
@@ -35,7 +35,7 @@ public final class RecordSigner {
   private final SigningKey key;
   private final NodeId node;
 
-  /** The user of a number, who writes at a node. */
+  /// The user of a number, who writes at a node.
   public RecordSigner(int number, NodeId node) {
     byte[] secret = new byte[32];
     new Random(number).nextBytes(secret);
@@ -64,7 +64,7 @@ public final class RecordSigner {
     return sign(ts, signed -> FileRecord.dialog(peer, fileId, size, signed));
   }
 
-  /** The only group that this user creates. */
+  /// The only group that this user creates.
   public Hash group() {
     return Ids.groupChat(address(), ChatKind.GROUP, NONCE);
   }
@@ -90,7 +90,7 @@ public final class RecordSigner {
             MemberOp.of(group, target, type, role, ChatKind.GROUP, Bytes.EMPTY, "", named, signed));
   }
 
-  /** Signs whatever is made of authorship and signature. */
+  /// Signs whatever is made of authorship and signature.
   public <R extends SignedRecord> R sign(long ts, Function<Signed, R> make) {
     Signed unsigned = new Signed(address(), ts, node, SigningString.PLAIN, UNSIGNED, 0);
     Signature signature =
@@ -98,13 +98,13 @@ public final class RecordSigner {
     return make.apply(new Signed(address(), ts, node, SigningString.PLAIN, signature, 0));
   }
 
-  /** The record as a node stamps it at the time that its author signed. */
+  /// The record as a node stamps it at the time that its author signed.
   @SuppressWarnings("unchecked")
   public static <R extends SignedRecord> R stamped(R record) {
     return (R) record.withHlc(Hlc.of(record.signed().originTs(), 0));
   }
 
-  /** A message with the authorship and signature of another one, and words that were not signed. */
+  /// A message with the authorship and signature of another one, and words that were not signed.
   public static Message forged(Message message) {
     return Message.dialog(
         message.peer(), message.type(), "forged", message.control(), message.signed());

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An admin who was removed and wants to come back, with the help of a node of its own. */
+/// An admin who was removed and wants to come back, with the help of a node of its own.
 @Tag("slow")
 class RemovedAdminAttackTest {
 
@@ -116,7 +116,7 @@ class RemovedAdminAttackTest {
     return op;
   }
 
-  /** Past the checks that an honest node makes of a client's request. */
+  /// Past the checks that an honest node makes of a client's request.
   private void spread(MemberOp... ops) {
     accomplice.hold(List.of(ops).stream().map(RecordSigner::stamped).toList());
     network.run(60_000);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Java client writes with {@link WriteConcern#REPLICATED} to whole nodes. */
+/// The Java client writes with [WriteConcern#REPLICATED] to whole nodes.
 @Tag("slow")
 class ReplicatedWritesTest {
 

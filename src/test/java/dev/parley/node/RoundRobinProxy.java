@@ -18,13 +18,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A load balancer that sends each request to the next node, and never repeats one. */
+/// A load balancer that sends each request to the next node, and never repeats one.
 public final class RoundRobinProxy implements AutoCloseable {
 
-  /** The status and path of each response that is an error. */
+  /// The status and path of each response that is an error.
   final Queue<String> errors = new ConcurrentLinkedQueue<>();
 
-  /** The header {@code X-Written} of each request that has it. */
+  /// The header `X-Written` of each request that has it.
   final Queue<String> written = new ConcurrentLinkedQueue<>();
 
   private final HttpClient client;
@@ -49,12 +49,12 @@ public final class RoundRobinProxy implements AutoCloseable {
     ports = List.of(nodes).stream().map(Parley::httpPort).toList();
   }
 
-  /** Answers the next request itself, as if its node were gone. */
+  /// Answers the next request itself, as if its node were gone.
   void failNext(int status) {
     nextStatus.set(status);
   }
 
-  /** Breaks the connection after a node has done the next write. */
+  /// Breaks the connection after a node has done the next write.
   void loseNextAnswer() {
     losesNextAnswer.set(true);
   }

@@ -48,11 +48,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Java client and the terminal behind one name, where each request reaches another node. */
+/// The Java client and the terminal behind one name, where each request reaches another node.
 @Tag("slow")
 class RoundRobinTest {
 
-  /** A little more than the newest stamps that sync leaves out. */
+  /// A little more than the newest stamps that sync leaves out.
   private static final long LIVE_EDGE_MS = 11_000;
 
   private static final AtomicLong LATER_MS = new AtomicLong();
@@ -235,7 +235,7 @@ class RoundRobinTest {
     assertThat(proxy.errors).noneMatch(error -> !error.startsWith("404 /identity/"));
   }
 
-  /** A new member, whom all nodes know. */
+  /// A new member, whom all nodes know.
   private SigningKey person() {
     SigningKey key = network.addPerson(Role.MEMBER);
     for (Parley node : List.of(second, third)) {
@@ -251,7 +251,7 @@ class RoundRobinTest {
     return client;
   }
 
-  /** The events of a new stream, up to and with {@link LiveEvent.Ready}. */
+  /// The events of a new stream, up to and with [LiveEvent.Ready].
   private List<LiveEvent> missed(Parley node, SigningKey key, String after) {
     List<LiveEvent> events = new CopyOnWriteArrayList<>();
     ParleyClientImpl client = ParleyClientImpl.create(vertx, ClientOptions.of(url(node), key));

@@ -43,17 +43,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Makes the data directory of a small club in the present format, and saves it as text for {@link
- * OldDirectoriesTest}. Run it once for each new format.
- */
+/// Makes the data directory of a small club in the present format, and saves it as text for
+/// [OldDirectoriesTest]. Run it once for each new format.
 final class SampleDirectory {
 
   static final Path SAMPLES = Path.of("src/test/resources/formats");
   static final SigningKey ADA = key(1);
   static final SigningKey BEN = key(2);
 
-  /** Was removed from the network. */
+  /// Was removed from the network.
   static final SigningKey CEM = key(3);
 
   static final SigningKey DAN = key(4);
@@ -128,7 +126,7 @@ final class SampleDirectory {
     node.announce(ADA, WITHDRAWN, 0, Duration.ZERO);
   }
 
-  /** Dan's chats are in nobody else's inbox. */
+  /// Dan's chats are in nobody else's inbox.
   private static void addDirectives(TestNetwork network) {
     network.byRoot(OpType.ADD, DAN.address(), Role.MEMBER, Terms.NONE);
     ParleyClientImpl dan = network.client(network.first(), DAN);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node repeats at another node of the network what a user has signed for it. */
+/// A node repeats at another node of the network what a user has signed for it.
 @Tag("slow")
 class SiblingAttackTest {
 

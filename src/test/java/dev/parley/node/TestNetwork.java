@@ -62,10 +62,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/**
- * Real nodes on loopback, in one Vert.x, known by name. Its methods block. Those about the root
- * key, people and links need a private network: see {@link #found}.
- */
+/// Real nodes on loopback, in one Vert.x, known by name. Its methods block. Those about the root
+/// key, people and links need a private network: see [#found].
 public final class TestNetwork implements AutoCloseable {
 
   private static final String FIRST = "first";
@@ -84,17 +82,17 @@ public final class TestNetwork implements AutoCloseable {
     this.settings = settings;
   }
 
-  /** A network without nodes yet. They are local, unless their options say otherwise. */
+  /// A network without nodes yet. They are local, unless their options say otherwise.
   public static TestNetwork empty(Vertx vertx, Path directory) {
     return new TestNetwork(vertx, directory, options -> options);
   }
 
-  /** Founds a private network. Its node is called "first". */
+  /// Founds a private network. Its node is called "first".
   public static TestNetwork found(Vertx vertx, Path directory) {
     return found(vertx, directory, options -> options);
   }
 
-  /** The same, with changed options for all nodes. */
+  /// The same, with changed options for all nodes.
   public static TestNetwork found(
       Vertx vertx, Path directory, UnaryOperator<NodeOptions> settings) {
     TestNetwork network = new TestNetwork(vertx, directory, settings);
@@ -107,7 +105,7 @@ public final class TestNetwork implements AutoCloseable {
     return network;
   }
 
-  /** The options of a node on free ports of loopback. */
+  /// The options of a node on free ports of loopback.
   public static NodeOptions options(Path data) {
     return NodeOptions.at(data)
         .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1))
@@ -138,7 +136,7 @@ public final class TestNetwork implements AutoCloseable {
     return directory.resolve(name);
   }
 
-  /** Starts a node that dials all running ones. In a private network it joins by a link instead. */
+  /// Starts a node that dials all running ones. In a private network it joins by a link instead.
   public Parley addNode(String name) {
     return addNode(name, options -> options);
   }
@@ -160,7 +158,7 @@ public final class TestNetwork implements AutoCloseable {
     return start(name, options -> change.apply(options.withJoinLink(link)));
   }
 
-  /** Starts a node on new ports. It knows no peers but those from before a {@link #stop}. */
+  /// Starts a node on new ports. It knows no peers but those from before a [#stop].
   public Parley start(String name) {
     return start(name, options -> options);
   }
@@ -171,7 +169,7 @@ public final class TestNetwork implements AutoCloseable {
     return node;
   }
 
-  /** Starts a node that peers reach only by WebSocket. Each setting is {@code name=value}. */
+  /// Starts a node that peers reach only by WebSocket. Each setting is `name=value`.
   Parley startOnWebSocket(String... overrides) {
     String name = "node" + nodes.size();
     JsonObject json =
@@ -189,7 +187,7 @@ public final class TestNetwork implements AutoCloseable {
     return start(name, _ -> NodeOptions.fromJson(json));
   }
 
-  /** Starts an open node that dials another one at a URL, and waits until both are connected. */
+  /// Starts an open node that dials another one at a URL, and waits until both are connected.
   Parley dialling(Parley other, String url) {
     String address = Multiaddr.ofUrl(URI.create(url)) + "/p2p/" + other.peerId();
     Parley node = startOnWebSocket("access=open", "p2p.bootstrap=" + address);
@@ -209,7 +207,7 @@ public final class TestNetwork implements AutoCloseable {
     await(nodes.remove(name).close());
   }
 
-  /** Waits until all running nodes hold the same records. The bytes of files may come later. */
+  /// Waits until all running nodes hold the same records. The bytes of files may come later.
   public void converged() {
     await().untilAsserted(() -> assertSameRecords(nodes.keySet()));
   }
@@ -230,7 +228,7 @@ public final class TestNetwork implements AutoCloseable {
     return digests;
   }
 
-  /** Writes a message at each of these nodes, and waits until they hold the same records. */
+  /// Writes a message at each of these nodes, and waits until they hold the same records.
   void replicate(Parley... some) {
     List<Parley> writers = List.of(some);
     writers.forEach(this::write);
@@ -239,7 +237,7 @@ public final class TestNetwork implements AutoCloseable {
     await().untilAsserted(() -> assertSameRecords(names));
   }
 
-  /** Stores a message of a new key at a node. */
+  /// Stores a message of a new key at a node.
   void write(Parley node) {
     SigningKey key = SigningKey.random();
     SignedRecord message =
@@ -262,35 +260,35 @@ public final class TestNetwork implements AutoCloseable {
     return await(vertx.eventBus().<T>request(address, query)).body();
   }
 
-  /** A client of any key, in the network or not. It is closed with the network. */
+  /// A client of any key, in the network or not. It is closed with the network.
   public ParleyClientImpl client(Parley node, SigningKey key) {
     ParleyClientImpl client = ParleyClientImpl.create(vertx, ClientOptions.of(url(node), key));
     clients.add(client);
     return client;
   }
 
-  /** A new person, whom the root key adds as {@link Role#MEMBER} or {@link Role#ADMIN}. */
+  /// A new person, whom the root key adds as [Role#MEMBER] or [Role#ADMIN].
   public SigningKey addPerson(Role role) {
     SigningKey key = SigningKey.random();
     byRoot(OpType.ADD, key.address(), role, Terms.NONE);
     return key;
   }
 
-  /** A new person who joins by a link at a node. */
+  /// A new person who joins by a link at a node.
   public SigningKey join(Parley node, JoinLink link) {
     SigningKey key = SigningKey.random();
     await(LinkClient.of(client(node, key)).join(link));
     return key;
   }
 
-  /** A link of the root key to the network. */
+  /// A link of the root key to the network.
   public JoinLink link(Terms terms) {
     JoinLink link = JoinLinks.random(url(first()), JoinLink.Form.NETWORK, id, new SecureRandom());
     byRoot(OpType.ADD, link.key().address(), Role.INVITATION, terms);
     return link;
   }
 
-  /** Stores an op of the root key at the first node. It names the heads, and the joins it must. */
+  /// Stores an op of the root key at the first node. It names the heads, and the joins it must.
   public MemberOp byRoot(OpType type, Address target, Role role, Terms terms) {
     List<Hash> prev = roster(first()).heads();
     while (true) {
@@ -329,18 +327,18 @@ public final class TestNetwork implements AutoCloseable {
                     signed));
   }
 
-  /** The first thousand people of the roster, as a node has it. */
+  /// The first thousand people of the roster, as a node has it.
   public MembersPage roster(Parley node) {
     Query.Members query = new Query.Members(root.address(), id, 1_000, null);
     return ask(Addresses.of(node.peerId()).reader(), query);
   }
 
-  /** Stores messages of made-up keys at a node. It goes around the entrance, as an operator can. */
+  /// Stores messages of made-up keys at a node. It goes around the entrance, as an operator can.
   public void flood(Parley node, Address victim, long bytes) {
     await(Flood.store(vertx, node, victim, bytes));
   }
 
-  /** The size of the files of a node's database. */
+  /// The size of the files of a node's database.
   public long diskBytes(String name) {
     File[] files = NodeOptions.database(data(name)).toFile().listFiles();
     return Stream.of(files).mapToLong(File::length).sum();

@@ -35,10 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Nodes replicate through the web servers and the tunnel of the documentation. Only names, ports
- * and files differ from its recipes.
- */
+/// Nodes replicate through the web servers and the tunnel of the documentation. Only names, ports
+/// and files differ from its recipes.
 @Tag("slow")
 @OwnJvm("it changes whom Java trusts")
 @ExtendWith(VertxExtension.class)
@@ -200,7 +198,7 @@ class WebServerRecipesTest {
         "http.trust_forwarded_for=true");
   }
 
-  /** The first block of code in a section. */
+  /// The first block of code in a section.
   private static String recipe(String heading, Parley node) throws IOException {
     String page = Files.readString(PAGE);
     String block = page.substring(page.indexOf(heading)).split("```[a-z]*")[1];

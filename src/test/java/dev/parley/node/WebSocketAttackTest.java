@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Strangers misuse the WebSocket on the HTTP port. */
+/// Strangers misuse the WebSocket on the HTTP port.
 @Tag("slow")
 @TestInstance(Lifecycle.PER_CLASS)
 class WebSocketAttackTest {
@@ -43,7 +43,7 @@ class WebSocketAttackTest {
   private final List<RawWebSocket> sockets = new ArrayList<>();
   private TestNetwork nodes;
 
-  /** An open node behind a proxy. */
+  /// An open node behind a proxy.
   private Parley node;
 
   private int addresses;
@@ -127,7 +127,7 @@ class WebSocketAttackTest {
     assertThat(open(direct, "X-Forwarded-For: 192.0.2.1").isAdmitted()).isFalse();
   }
 
-  /** The answer to a ping would show that the node has read on. */
+  /// The answer to a ping would show that the node has read on.
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Peers connect through the HTTP port. */
+/// Peers connect through the HTTP port.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class WebSocketPeersTest {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node signs ops while its clock is far ahead. All later ops descend from them. */
+/// A node signs ops while its clock is far ahead. All later ops descend from them.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class WrongClockAttackTest {

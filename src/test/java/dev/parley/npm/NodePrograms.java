@@ -13,10 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/**
- * The programs for Node.js under {@code src/test/interoperability/js}, with packages from npm by
- * lock file.
- */
+/// The programs for Node.js under `src/test/interoperability/js`, with packages from npm by lock
+/// file.
 public final class NodePrograms {
 
   private static final Path SOURCES = Path.of("src/test/interoperability/js");
@@ -27,12 +25,10 @@ public final class NodePrograms {
 
   private NodePrograms() {}
 
-  /**
-   * Copies all programs and installs the packages of one directory where that has not been done.
-   *
-   * @param what the packages are, for whoever has to find out why they are missing
-   * @return where the programs are
-   */
+  /// Copies all programs and installs the packages of one directory where that has not been done.
+  ///
+  /// @param what the packages are, for whoever has to find out why they are missing
+  /// @return where the programs are
   public static Path install(String directory, String what) {
     if (INSTALLED.contains(directory)) {
       return PROGRAMS;
@@ -47,7 +43,7 @@ public final class NodePrograms {
     return PROGRAMS;
   }
 
-  /** By one thread at a time: the file's lock holds between processes, and only there. */
+  /// By one thread at a time: the file's lock holds between processes, and only there.
   private static synchronized void installLocked(String directory, String what) throws IOException {
     Files.createDirectories(PROGRAMS);
     Path lock = PROGRAMS.resolve(".lock");

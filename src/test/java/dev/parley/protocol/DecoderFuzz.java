@@ -4,12 +4,10 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.parley.protocol.records.Domain;
 import org.junit.jupiter.api.Tag;
 
-/**
- * The decoders under Jazzer. {@code .ci/fuzz MINUTES decoders} runs them.
- *
- * <p>Its name keeps it out of ordinary runs: Jazzer rewrites all classes that its machine loads,
- * and would take the connections of other tests in it for attacks.
- */
+/// The decoders under Jazzer. `.ci/fuzz MINUTES decoders` runs them.
+///
+/// Its name keeps it out of ordinary runs: Jazzer rewrites all classes that its machine loads, and
+/// would take the connections of other tests in it for attacks.
 @Tag("fuzz")
 public class DecoderFuzz {
 

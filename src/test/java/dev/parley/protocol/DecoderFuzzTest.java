@@ -15,10 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Nothing that comes from outside does more to a decoder than be refused: records, mutated at
- * random. {@link DecoderFuzz} searches with a guide.
- */
+/// Nothing that comes from outside does more to a decoder than be refused: records, mutated at
+/// random. [DecoderFuzz] searches with a guide.
 @Tag("slow")
 public class DecoderFuzzTest {
 

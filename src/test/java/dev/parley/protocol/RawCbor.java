@@ -3,7 +3,7 @@ package dev.parley.protocol;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Writes CBOR byte by byte, without Jackson: the expected bytes of tests, and malformed input. */
+/// Writes CBOR byte by byte, without Jackson: the expected bytes of tests, and malformed input.
 public final class RawCbor {
 
   private static final int UINT = 0;
@@ -50,7 +50,7 @@ public final class RawCbor {
     return text(value.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** A text string that is UTF-8 already. */
+  /// A text string that is UTF-8 already.
   public RawCbor text(byte[] utf8) {
     head(TEXT, utf8.length);
     return raw(utf8);
@@ -70,7 +70,7 @@ public final class RawCbor {
     return this;
   }
 
-  /** Appends bytes that are CBOR already. */
+  /// Appends bytes that are CBOR already.
   public RawCbor raw(byte[] encoded) {
     reserve(encoded.length);
     System.arraycopy(encoded, 0, out, size, encoded.length);
@@ -78,7 +78,7 @@ public final class RawCbor {
     return this;
   }
 
-  /** How many bytes there are. */
+  /// How many bytes there are.
   public int size() {
     return size;
   }

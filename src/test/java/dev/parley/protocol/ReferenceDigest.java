@@ -12,16 +12,14 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The digest of a set of records, computed as the protocol page defines it: slow and plain. */
+/// The digest of a set of records, computed as the protocol page defines it: slow and plain.
 public final class ReferenceDigest {
 
   private record Item(String position, byte[] bytes) {}
 
   private ReferenceDigest() {}
 
-  /**
-   * @param items the items of all records by their positions
-   */
+  /// @param items the items of all records by their positions
   public static RangeDigest of(NavigableMap<BigInteger, byte[]> items, Range range) {
     List<Item> found = new ArrayList<>();
     items
@@ -43,7 +41,7 @@ public final class ReferenceDigest {
     return Blake3.hash(input.toByteArray());
   }
 
-  /** Groups the items by the first digit in which their positions differ. */
+  /// Groups the items by the first digit in which their positions differ.
   private static Map<Character, List<Item>> groups(List<Item> items) {
     int digit =
         Arrays.mismatch(

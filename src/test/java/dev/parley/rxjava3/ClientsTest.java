@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The clients for RxJava, against a node. */
+/// The clients for RxJava, against a node.
 class ClientsTest {
 
   @TempDir private Path directory;

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The RxJava API and the stable API with futures have the same methods. */
+/// The RxJava API and the stable API with futures have the same methods.
 class CoverageTest {
 
   private static final String PACKAGE = CoverageTest.class.getPackageName();
 
-  /** The stable types with asynchronous methods. Only Vert.x calls those of a verticle. */
+  /// The stable types with asynchronous methods. Only Vert.x calls those of a verticle.
   static Stream<Class<?>> asynchronousTypes() {
     return StableApi.markedTypes().stream()
         .filter(type -> !type.isAnnotationPresent(Preview.class))
@@ -62,7 +62,7 @@ class CoverageTest {
     return method.getReturnType() == Future.class || method.getReturnType() == ReadStream.class;
   }
 
-  /** Without the names of packages, since a twin has the same simple name. */
+  /// Without the names of packages, since a twin has the same simple name.
   private static String signature(Method method) {
     String parameters =
         Stream.of(method.getGenericParameterTypes())

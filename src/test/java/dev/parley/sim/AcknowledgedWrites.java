@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** What a store has promised, and whether it keeps it. */
+/// What a store has promised, and whether it keeps it.
 final class AcknowledgedWrites {
 
   private static final long MOST_SKEW_MILLIS = 20_000;
@@ -35,7 +35,7 @@ final class AcknowledgedWrites {
     }
   }
 
-  /** Records changed the store. */
+  /// Records changed the store.
   void committed(List<SignedRecord> records) {
     for (SignedRecord record : records) {
       if (!world.authorship.isSigned(record)) {
@@ -58,7 +58,7 @@ final class AcknowledgedWrites {
     }
   }
 
-  /** Clients were told that these are safe. */
+  /// Clients were told that these are safe.
   void durable(List<SignedRecord> records) {
     for (SignedRecord record : records) {
       if (record instanceof ReadMark mark && !mark.isWithin(world.wallClock())) {
@@ -71,12 +71,12 @@ final class AcknowledgedWrites {
     }
   }
 
-  /** What was known of progress was of memory. */
+  /// What was known of progress was of memory.
   void powerLost() {
     positions.clear();
   }
 
-  /** The store is open again. */
+  /// The store is open again.
   void opened(InlineStore store, ToLongFunction<Domain> cutoffs) {
     StoreSnapshot.records(store, Domain.READS, 0).forEach(mark -> progressed((ReadMark) mark));
     // What a purge takes can be said only at the end. No purge takes ops of the roster.
@@ -87,7 +87,7 @@ final class AcknowledgedWrites {
     return record instanceof MemberOp op && op.chat().equals(world.roster.id());
   }
 
-  /** Whether a store holds all that this one has promised, and that is not purged. */
+  /// Whether a store holds all that this one has promised, and that is not purged.
   void check(
       InlineStore store,
       String where,
@@ -109,7 +109,7 @@ final class AcknowledgedWrites {
     }
   }
 
-  /** A node whose clock is ahead deletes a disappearing message early. */
+  /// A node whose clock is ahead deletes a disappearing message early.
   private boolean mayBeDeleted(SignedRecord record) {
     long aheadMs = world.plan.has(Plan.Trait.HOUR) ? Hlc.HOUR_MS : MOST_SKEW_MILLIS;
     return record instanceof Message message
@@ -128,7 +128,7 @@ final class AcknowledgedWrites {
     return held;
   }
 
-  /** Of identities and marks a later one may have come. */
+  /// Of identities and marks a later one may have come.
   private boolean keeps(SignedRecord promise, SignedRecord held) {
     return held != null && held.isAtLeastAsNewAs(promise);
   }

@@ -12,15 +12,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/**
- * A directory with a database that knows how much of the database's log a sync has reached. When
- * the power goes, the log loses any part of the rest: it is cut, or ends in garbage.
- */
+/// A directory with a database that knows how much of the database's log a sync has reached. When
+/// the power goes, the log loses any part of the rest: it is cut, or ends in garbage.
 final class Disk {
 
   private static final String LOG = ".log";
 
-  /** Never synced, so nobody can rely on it after a power failure. */
+  /// Never synced, so nobody can rely on it after a power failure.
   private static final String HIGH_WATER_MARK = "WRITTEN";
 
   private final Path directory;
@@ -35,12 +33,12 @@ final class Disk {
     return directory;
   }
 
-  /** Where the node keeps purged records. */
+  /// Where the node keeps purged records.
   Path undo() {
     return directory.resolveSibling(directory.getFileName() + "-purged");
   }
 
-  /** Where the node keeps the bytes of files. A power failure takes nothing from them. */
+  /// Where the node keeps the bytes of files. A power failure takes nothing from them.
   Path files() {
     return directory.resolveSibling(directory.getFileName() + "-files");
   }
@@ -50,7 +48,7 @@ final class Disk {
     return names == null ? 0 : names.length;
   }
 
-  /** All that was written is on the disk now. */
+  /// All that was written is on the disk now.
   void sync() {
     try {
       log = newestLog();
@@ -60,7 +58,7 @@ final class Disk {
     }
   }
 
-  /** To be called when the database is closed; returns how many bytes are gone or damaged. */
+  /// To be called when the database is closed; returns how many bytes are gone or damaged.
   long losePower(Random random) {
     if (log == null) {
       return 0;
@@ -96,7 +94,7 @@ final class Disk {
     }
   }
 
-  /** Leaves nothing behind. */
+  /// Leaves nothing behind.
   static void delete(Path directory) {
     try (Stream<Path> files = Files.walk(directory)) {
       List<Path> all = files.sorted(Comparator.reverseOrder()).toList();

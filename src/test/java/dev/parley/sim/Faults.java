@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** What goes wrong, one thing after the other and some at the same time. */
+/// What goes wrong, one thing after the other and some at the same time.
 final class Faults {
 
   private static final int FEWEST_PAUSE_MILLIS = 1_000;
   private static final int MOST_PAUSE_MILLIS = 10_000;
   private static final long HOUR = 3_600_000;
 
-  /** More than messages are kept. */
+  /// More than messages are kept.
   static final long WEEKS = 40 * Hlc.DAY_MS;
 
   private static final long[] SKEWS = {5_000, 20_000};
@@ -34,7 +34,7 @@ final class Faults {
     later(FEWEST_PAUSE_MILLIS, MOST_PAUSE_MILLIS, this::next);
   }
 
-  /** All is well again, at once. */
+  /// All is well again, at once.
   void stop() {
     stopped = true;
     world.network.heal();
@@ -108,7 +108,7 @@ final class Faults {
     }
   }
 
-  /** Rarely, the power goes everywhere. */
+  /// Rarely, the power goes everywhere.
   private void blackout() {
     if (random.nextInt(4) == 0) {
       world.chronicle.fault("blackout", "blackout");
@@ -171,7 +171,7 @@ final class Faults {
         });
   }
 
-  /** A machine that is up and belongs to nobody evil; null if there is none. */
+  /// A machine that is up and belongs to nobody evil; null if there is none.
   private SimMachine somebody() {
     List<SimMachine> up = world.honestUp();
     return up.isEmpty() ? null : world.oneOf(up);

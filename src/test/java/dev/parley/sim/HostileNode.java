@@ -19,7 +19,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Random;
 
-/** A node that speaks the protocol as well as any other, and lies in it. */
+/// A node that speaks the protocol as well as any other, and lies in it.
 final class HostileNode {
 
   private static final int MOST_PAUSE_MILLIS = 4_000;

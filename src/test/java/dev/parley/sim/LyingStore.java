@@ -19,9 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-/**
- * A store whose answers are wrong now and then, in every way that its peers would notice or not.
- */
+/// A store whose answers are wrong now and then, in every way that its peers would notice or not.
 final class LyingStore implements RecordStore {
 
   private static final int FURTHEST_STAMP_MILLIS = 60_000;
@@ -35,7 +33,7 @@ final class LyingStore implements RecordStore {
     this.random = random;
   }
 
-  /** No more lies that an honest node has to believe: those would never let a network rest. */
+  /// No more lies that an honest node has to believe: those would never let a network rest.
   void calm() {
     calm = true;
   }
@@ -74,7 +72,7 @@ final class LyingStore implements RecordStore {
     return new RangeDigest(truth.count() + random.nextInt(3), Bytes.of(hash));
   }
 
-  /** Some that are there are not named, and some that are named are not there. */
+  /// Some that are there are not named, and some that are named are not there.
   private SyncResponse.ShortKeys wrong(SyncResponse.ShortKeys found) {
     long[] keys = Arrays.copyOf(found.shortKeys(), found.shortKeys().length + 3);
     for (int i = 0; i < 5; i++) {
@@ -106,7 +104,7 @@ final class LyingStore implements RecordStore {
     }
   }
 
-  /** Whether nothing that is signed was hit: the stamps and the recovery hint are not. */
+  /// Whether nothing that is signed was hit: the stamps and the recovery hint are not.
   private static boolean isBelievable(Domain domain, byte[] damaged, byte[] record) {
     try {
       return signed(domain, damaged).equals(signed(domain, record));
@@ -132,7 +130,7 @@ final class LyingStore implements RecordStore {
     }
   }
 
-  /** Stamps are not signed, so a lie of some seconds is as good as the truth. */
+  /// Stamps are not signed, so a lie of some seconds is as good as the truth.
   SignedRecord restamped(SignedRecord record) {
     long millis = random.nextInt(2 * FURTHEST_STAMP_MILLIS) - FURTHEST_STAMP_MILLIS;
     return record.withHlc(Math.max(1, record.hlc() + (millis << 16)));

@@ -17,7 +17,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.concurrent.Callable;
 
-/** The real files of a machine, on a disk that takes a while. Nothing is deleted from it. */
+/// The real files of a machine, on a disk that takes a while. Nothing is deleted from it.
 final class MachineFiles implements LocalFiles {
 
   private static final int MOST_MILLIS = 6;
@@ -27,9 +27,7 @@ final class MachineFiles implements LocalFiles {
   private final FileStore files;
   private final boolean lies;
 
-  /**
-   * @param lies whether it damages half of what it reads
-   */
+  /// @param lies whether it damages half of what it reads
   MachineFiles(Loop loop, InlineStore store, MachineStore records, Disk disk, boolean lies) {
     this.loop = loop;
     this.records = records;
@@ -62,7 +60,7 @@ final class MachineFiles implements LocalFiles {
     }
   }
 
-  /** The same files without a delay. */
+  /// The same files without a delay.
   FileStore store() {
     return files;
   }

@@ -18,11 +18,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The store of a machine, as slow as a real one: reads take a while, submissions wait for the
- * writer, and a sync comes later. It also does what a network may do to gossip: records come twice,
- * and later ones before earlier ones.
- */
+/// The store of a machine, as slow as a real one: reads take a while, submissions wait for the
+/// writer, and a sync comes later. It also does what a network may do to gossip: records come
+/// twice, and later ones before earlier ones.
 final class MachineStore implements RecordStore {
 
   private static final int MOST_READ_MILLIS = 4;
@@ -33,15 +31,15 @@ final class MachineStore implements RecordStore {
   private static final int EXPIRED_AT_ONCE = 10;
   private static final long EXPIRY_MILLIS = 60_000;
 
-  /** As a node does, for work that did not come through its queue. */
+  /// As a node does, for work that did not come through its queue.
   private static final long PURGE_CHECK_MILLIS = 10_000;
 
-  /** Hears of what the store did. */
+  /// Hears of what the store did.
   interface Listener {
 
     void committed(List<SignedRecord> records, Source source);
 
-    /** Records of clients, acknowledged, and safe from a loss of power now. */
+    /// Records of clients, acknowledged, and safe from a loss of power now.
     void durable(List<SignedRecord> acknowledged);
   }
 
@@ -60,10 +58,8 @@ final class MachineStore implements RecordStore {
   private boolean purgeScheduled;
   private boolean overloaded;
 
-  /**
-   * @param syncAlways whether each write is synced at once
-   * @param disorder the chance that a submission comes late, and the chance that it comes twice
-   */
+  /// @param syncAlways whether each write is synced at once
+  /// @param disorder the chance that a submission comes late, and the chance that it comes twice
   MachineStore(
       Loop loop,
       InlineStore store,
@@ -82,7 +78,7 @@ final class MachineStore implements RecordStore {
     schedulePurge();
   }
 
-  /** Slowly, so that writes and crashes come between the steps. */
+  /// Slowly, so that writes and crashes come between the steps.
   private void schedulePurge() {
     if (!purgeScheduled && store.isPurging()) {
       purgeScheduled = true;
@@ -107,7 +103,7 @@ final class MachineStore implements RecordStore {
     }
   }
 
-  /** A store that refuses half of all work, or does not any more. */
+  /// A store that refuses half of all work, or does not any more.
   void overload(boolean overloaded) {
     this.overloaded = overloaded;
   }
@@ -146,7 +142,7 @@ final class MachineStore implements RecordStore {
     return enqueue(records, Source.REPLICA);
   }
 
-  /** A record of a client. */
+  /// A record of a client.
   Future<Outcome> submitLocal(SignedRecord record, Source source) {
     if (refuses()) {
       return Future.failedFuture("the writer's queue is full");
@@ -214,7 +210,7 @@ final class MachineStore implements RecordStore {
     return answers;
   }
 
-  /** A join of somebody who is in already is answered as known, and not stored. */
+  /// A join of somebody who is in already is answered as known, and not stored.
   private boolean isPromised(SignedRecord record, Outcome outcome) {
     boolean mayBeJoin = record instanceof MemberOp && isPrivate();
     return mayBeJoin ? outcome.status() == Outcome.Status.STORED : outcome.refusal() == null;
@@ -228,7 +224,7 @@ final class MachineStore implements RecordStore {
     listener.durable(safe);
   }
 
-  /** Records of clients that were acknowledged since the last sync. */
+  /// Records of clients that were acknowledged since the last sync.
   List<SignedRecord> unsynced() {
     return unsynced;
   }

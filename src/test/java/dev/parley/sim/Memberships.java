@@ -20,10 +20,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Whether the members that a node shows are what its ops say, replayed from nothing. So nodes with
- * equal ops show equal members.
- */
+/// Whether the members that a node shows are what its ops say, replayed from nothing. So nodes with
+/// equal ops show equal members.
 final class Memberships {
 
   private static final int ALL = 10_000;
@@ -73,7 +71,7 @@ final class Memberships {
     return members;
   }
 
-  /** A link brings no removed key back into a roster. */
+  /// A link brings no removed key back into a roster.
   private static boolean isOut(Membership user, GroupState state) {
     return state.group().kind() == ChatKind.NETWORK
         && user.grants().stream().anyMatch(grant -> !grant.isOpen())

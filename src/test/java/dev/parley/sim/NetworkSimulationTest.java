@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Networks that suffer and recover, each from a seed. {@link SimulationCommand} runs more. */
+/// Networks that suffer and recover, each from a seed. [SimulationCommand] runs more.
 @Tag("slow")
 @Order(1)
 class NetworkSimulationTest {
 
   private static final SimulationOptions OPTIONS = SimulationOptions.fromSeed();
 
-  /** Each {@link Plan.Trait} occurs among them. */
+  /// Each [Plan.Trait] occurs among them.
   static LongStream seeds() {
     return LongStream.rangeClosed(TestSize.of(11, 1), TestSize.of(18, 20));
   }

@@ -7,14 +7,12 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 
-/**
- * What a seed is about.
- *
- * @param nodes how many machines, the hostile one included
- * @param faultyMillis how long faults happen
- * @param network what it is like between faults
- * @param traits what is special
- */
+/// What a seed is about.
+///
+/// @param nodes how many machines, the hostile one included
+/// @param faultyMillis how long faults happen
+/// @param network what it is like between faults
+/// @param traits what is special
 record Plan(int nodes, long faultyMillis, SimOptions network, Set<Trait> traits) {
 
   private static final int FEWEST_NODES = 3;
@@ -22,29 +20,27 @@ record Plan(int nodes, long faultyMillis, SimOptions network, Set<Trait> traits)
   private static final long SHORTEST_MILLIS = 45_000;
   private static final long LONGEST_MILLIS = 135_000;
 
-  /** What may be special, in one of so many networks. */
+  /// What may be special, in one of so many networks.
   enum Trait {
-    /** Clocks go wrong by seconds. */
+    /// Clocks go wrong by seconds.
     CLOCKS(3),
-    /** One clock goes wrong by an hour. */
+    /// One clock goes wrong by an hour.
     HOUR(6),
-    /**
-     * One clock goes wrong by weeks: by its time everything is to expire, or nothing was written.
-     */
+    /// One clock goes wrong by weeks: by its time everything is to expire, or nothing was written.
     WEEKS(3),
-    /** The last machine joins late, with nothing. */
+    /// The last machine joins late, with nothing.
     LATE(3),
-    /** The first machine comes with a directory of weeks ago. */
+    /// The first machine comes with a directory of weeks ago.
     OLD(4),
-    /** A day begins while it goes on, so messages age. */
+    /// A day begins while it goes on, so messages age.
     MIDNIGHT(4),
-    /** The second machine is not what it says. */
+    /// The second machine is not what it says.
     HOSTILE(4),
-    /** The first machine speaks the first version of sync only. */
+    /// The first machine speaks the first version of sync only.
     FIRST_VERSION(5),
-    /** The last machine cannot be dialled. */
+    /// The last machine cannot be dialled.
     SHELTERED(5),
-    /** Some messages are as large as they may be. */
+    /// Some messages are as large as they may be.
     LARGE(10);
 
     private final int oneOf;

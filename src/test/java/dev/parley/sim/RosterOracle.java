@@ -22,14 +22,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What the ops of one store say of its roster and its purges, computed slowly and literally. */
+/// What the ops of one store say of its roster and its purges, computed slowly and literally.
 final class RosterOracle {
 
   private final Hash network;
   private final List<MemberOp> ops;
   private final List<MemberOp> purges;
 
-  /** The account deletions as a client computes them, with which the stores must agree. */
+  /// The account deletions as a client computes them, with which the stores must agree.
   private final List<SignedPurge> deletions;
 
   private final Set<Address> known = new HashSet<>();
@@ -56,7 +56,7 @@ final class RosterOracle {
         .forEach(op -> known.add(op.target()));
   }
 
-  /** Whether a node need not keep a record, though it has acknowledged it. */
+  /// Whether a node need not keep a record, though it has acknowledged it.
   boolean mayLose(SignedRecord record) {
     if (record instanceof ReadMark mark) {
       // A higher position may have replaced it, and be taken for its earlier signed time.
@@ -73,7 +73,7 @@ final class RosterOracle {
                 .anyMatch(deletion -> record.signed().originTs() <= deletion.until());
   }
 
-  /** Ops stay, and so do key grants and erasures, which other people's devices need. */
+  /// Ops stay, and so do key grants and erasures, which other people's devices need.
   private static boolean isSparedByAccountDeletion(SignedRecord record) {
     return record instanceof MemberOp
         || record instanceof Message message && !message.directive().isErasable();
@@ -128,7 +128,7 @@ final class RosterOracle {
     };
   }
 
-  /** Checks that a machine holds nothing that is purged, and shows the same roster as another. */
+  /// Checks that a machine holds nothing that is purged, and shows the same roster as another.
   void check(SimMachine machine, SimMachine other, SimulationLog chronicle) {
     for (Domain domain : Domain.values()) {
       for (SignedRecord record : StoreSnapshot.records(machine.store(), domain, 0)) {
@@ -154,7 +154,7 @@ final class RosterOracle {
     return machine.store().answer(new Query.RosterStatusesOf(keys)).rosterStatuses();
   }
 
-  /** Without the versions, which each node counts for itself. */
+  /// Without the versions, which each node counts for itself.
   private static List<Object> shown(SimMachine machine) {
     RosterSummary roster = machine.store().answer(new Query.CurrentRoster());
     return List.of(

@@ -10,10 +10,10 @@ import dev.parley.protocol.records.SignedRecord;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What the users have signed, whatever stamp a node gave it. */
+/// What the users have signed, whatever stamp a node gave it.
 final class SignedRecords {
 
-  /** Without the last byte of the signature: a hint that anybody may turn, and no less signed. */
+  /// Without the last byte of the signature: a hint that anybody may turn, and no less signed.
   private record Act(Domain domain, Hash digest, Signed signed) {
 
     static Act of(SignedRecord record) {
@@ -48,7 +48,7 @@ final class SignedRecords {
     return record;
   }
 
-  /** Whether its author has signed a delete that nodes obey. */
+  /// Whether its author has signed a delete that nodes obey.
   boolean isDeleted(Message message) {
     return message.directive().to().isEmpty()
         && message.directive().erases().isEmpty()

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** What admins and former admins do to the roster of a private network. */
+/// What admins and former admins do to the roster of a private network.
 final class SimAdmins {
 
   private static final int MOST_PAUSE_MILLIS = 2_500;
@@ -54,7 +54,7 @@ final class SimAdmins {
     world.loop.schedule(random.nextInt(MOST_PAUSE_MILLIS), this::next);
   }
 
-  /** At the end, the root key adds all nodes again, at one of them. */
+  /// At the end, the root key adds all nodes again, at one of them.
   void stop() {
     stopped = true;
     SimMachine at = world.oneOf(world.honest());
@@ -109,7 +109,7 @@ final class SimAdmins {
         add -> juniors.add(new Holder(key, add.key())));
   }
 
-  /** With an undo, all that the junior did becomes void: links, removals and purges. */
+  /// With an undo, all that the junior did becomes void: links, removals and purges.
   private void dismiss(SimMachine machine) {
     Holder junior = juniors.remove(random.nextInt(juniors.size()));
     formerAdmins.add(junior);
@@ -133,10 +133,8 @@ final class SimAdmins {
     }
   }
 
-  /**
-   * Removes a node, or takes it in again. One that has not published its addresses stays: nobody
-   * could dial it, and it would come back only after an hour.
-   */
+  /// Removes a node, or takes it in again. One that has not published its addresses stays: nobody
+  /// could dial it, and it would come back only after an hour.
   private void changeNode(SimMachine machine) {
     Address node = Signatures.addressOf(world.oneOf(world.machines).name());
     SimUser admin = anyAdmin().user();
@@ -162,7 +160,7 @@ final class SimAdmins {
         });
   }
 
-  /** A user deletes her account, often as the successor of another key. */
+  /// A user deletes her account, often as the successor of another key.
   private void deleteAccount(SimMachine machine) {
     SimUser user = users.anybody();
     SimUser old = users.anybody();
@@ -222,7 +220,7 @@ final class SimAdmins {
     return ids;
   }
 
-  /** A former admin signs as if he had not heard of his removal. */
+  /// A former admin signs as if he had not heard of his removal.
   private void comeBack(SimMachine machine) {
     if (formerAdmins.isEmpty()) {
       return;

@@ -8,7 +8,7 @@ import io.vertx.core.AsyncResult;
 import java.util.List;
 import java.util.Locale;
 
-/** The users' programs: each request goes to any node, and again if there was no answer. */
+/// The users' programs: each request goes to any node, and again if there was no answer.
 final class SimClients {
 
   private static final int MOST_PAUSE_MILLIS = 1_500;
@@ -57,7 +57,7 @@ final class SimClients {
     start();
   }
 
-  /** For what another node has, as a node does that catches up. */
+  /// For what another node has, as a node does that catches up.
   private void askTheMesh(SimMachine machine, SimMachine other) {
     Domain domain = Domain.of(world.random.nextInt(Domain.values().length));
     List<Hash> keys =
@@ -81,7 +81,7 @@ final class SimClients {
                     found.outcomes().size())));
   }
 
-  /** A client's clock is right, or as wrong as that of the machine on which it runs. */
+  /// A client's clock is right, or as wrong as that of the machine on which it runs.
   private long timeFor(SimMachine machine) {
     // Nobody waits for weeks until a record's time has come.
     boolean shares = world.random.nextBoolean() && !machine.isWrongByWeeks();

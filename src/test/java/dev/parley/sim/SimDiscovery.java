@@ -6,7 +6,7 @@ import dev.parley.libp2p.Libp2pException.Reason;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps a machine connected with some others, as the discovery of a node does. */
+/// Keeps a machine connected with some others, as the discovery of a node does.
 final class SimDiscovery {
 
   private static final int WANTED = 4;

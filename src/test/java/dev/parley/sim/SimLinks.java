@@ -19,17 +19,15 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Links into a private network and into its groups: who makes, uses and revokes them. */
+/// Links into a private network and into its groups: who makes, uses and revokes them.
 final class SimLinks {
 
-  /** A group, with its creator and the create. */
+  /// A group, with its creator and the create.
   private record Group(Hash chat, Holder admin) {}
 
-  /**
-   * @param add its add in the roster
-   * @param group null if it leads into the network alone
-   * @param groupAdd its add in that group
-   */
+  /// @param add its add in the roster
+  /// @param group null if it leads into the network alone
+  /// @param groupAdd its add in that group
   private record Link(SimUser key, Hash add, boolean isOfNode, Group group, Hash groupAdd) {}
 
   private final World world;
@@ -66,7 +64,7 @@ final class SimLinks {
         add -> links.add(new Link(key, add.key(), false, null, null)));
   }
 
-  /** Such a link and its joins are unauthorized, so they come as from a hostile node. */
+  /// Such a link and its joins are unauthorized, so they come as from a hostile node.
   void makeAsNode(SimMachine machine) {
     SimUser key = roster.newKey();
     SimUser node = machine.signer();
@@ -78,7 +76,7 @@ final class SimLinks {
         .forEach(op -> links.add(new Link(key, op.key(), true, null, null)));
   }
 
-  /** The group's creator adds the link there, and an admin adds it to the roster. */
+  /// The group's creator adds the link there, and an admin adds it to the roster.
   void makeForGroup(SimMachine machine, Holder admin) {
     withGroup(machine, group -> makeForGroup(machine, admin, group));
   }
@@ -100,7 +98,7 @@ final class SimLinks {
         });
   }
 
-  /** An earlier group, or a new one in which all users then write and sign ops. */
+  /// An earlier group, or a new one in which all users then write and sign ops.
   private void withGroup(SimMachine machine, Consumer<Group> then) {
     if (!groups.isEmpty() && random.nextInt(3) > 0) {
       then.accept(world.oneOf(groups));
@@ -133,7 +131,7 @@ final class SimLinks {
         machine, Draft.add(admin.user(), key.address(), Role.INVITATION).with(terms), stored);
   }
 
-  /** At several nodes at once, which may be on both sides of a partition. */
+  /// At several nodes at once, which may be on both sides of a partition.
   void join() {
     Link link = world.oneOf(links);
     for (int i = 1 + random.nextInt(3); i > 0; i--) {
@@ -142,7 +140,7 @@ final class SimLinks {
     }
   }
 
-  /** The op for the group follows only if the newcomer is then in the network. */
+  /// The op for the group follows only if the newcomer is then in the network.
   private void join(SimMachine machine, Link link, Address newcomer) {
     Draft join = Draft.add(link.key(), newcomer, Role.MEMBER);
     if (link.isOfNode()) {
@@ -163,7 +161,7 @@ final class SimLinks {
         });
   }
 
-  /** In the roster, or only in its group; then its key goes on signing there. */
+  /// In the roster, or only in its group; then its key goes on signing there.
   void revoke(SimMachine machine, Holder admin) {
     Link link = links.remove(random.nextInt(links.size()));
     boolean inGroup = link.group() != null && random.nextBoolean();

@@ -26,10 +26,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Listed groups: people create, join and leave them, admins ban people, and hostile nodes let in
- * anybody. Each node maintains its own groups by what its store says.
- */
+/// Listed groups: people create, join and leave them, admins ban people, and hostile nodes let in
+/// anybody. Each node maintains its own groups by what its store says.
 final class SimListedGroups {
 
   private static final long UPKEEP_MILLIS = 2_000;
@@ -48,9 +46,7 @@ final class SimListedGroups {
     world.loop.every(UPKEEP_MILLIS, () -> world.honestUp().forEach(this::maintain));
   }
 
-  /**
-   * @param admin of the network, or a former one
-   */
+  /// @param admin of the network, or a former one
   void act(SimMachine machine, SimUser admin) {
     if (groups.isEmpty() || world.random.nextInt(10) == 0) {
       create(machine);
@@ -126,7 +122,7 @@ final class SimListedGroups {
     return machine.store().answer(new Query.MaintenanceOf(machine.signer().address(), null));
   }
 
-  /** One task at a time, so that other ops and crashes come in between. */
+  /// One task at a time, so that other ops and crashes come in between.
   private void maintain(SimMachine machine) {
     upkeepOf(machine).tasks().stream().findFirst().ifPresent(task -> carryOut(machine, task));
   }
@@ -151,14 +147,14 @@ final class SimListedGroups {
     }
   }
 
-  /** Whether no node has anything left to do. */
+  /// Whether no node has anything left to do.
   boolean areSettled() {
     return world.honestUp().stream()
         .map(SimListedGroups::upkeepOf)
         .allMatch(left -> left.tasks().isEmpty() && left.later().isEmpty());
   }
 
-  /** By the ops alone: only people of the network are in, and its admins are the senior ones. */
+  /// By the ops alone: only people of the network are in, and its admins are the senior ones.
   void check(SimMachine machine) {
     Map<Hash, List<MemberOp>> ops =
         StoreSnapshot.records(machine.store(), Domain.MEMBERS, 0).stream()

@@ -40,7 +40,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A machine with a node on it: a key, a disk and a clock that outlast what happens to it. */
+/// A machine with a node on it: a key, a disk and a clock that outlast what happens to it.
 final class SimMachine implements MachineStore.Listener {
 
   private static final int PORT = 4001;
@@ -80,7 +80,7 @@ final class SimMachine implements MachineStore.Listener {
     ledger = new AcknowledgedWrites(world, "node " + index);
   }
 
-  /** Opens what is on the disk, and joins the network. */
+  /// Opens what is on the disk, and joins the network.
   void boot() {
     if (!isOff()) {
       return;
@@ -149,7 +149,7 @@ final class SimMachine implements MachineStore.Listener {
     transfer = started;
   }
 
-  /** Lets only the nodes of the roster be its peers. */
+  /// Lets only the nodes of the roster be its peers.
   private PrivatePeers guard(Host starting, RecordVerifier verifier) {
     RosterOptions options =
         new RosterOptions(
@@ -184,13 +184,13 @@ final class SimMachine implements MachineStore.Listener {
     new SimDiscovery(world, this).start();
   }
 
-  /** Ends the process. What it has written is written, synced or not. */
+  /// Ends the process. What it has written is written, synced or not.
   void kill() {
     halt();
     ledger.durable(records.unsynced());
   }
 
-  /** What was written and not synced is gone, wholly or in part. */
+  /// What was written and not synced is gone, wholly or in part.
   void losePower() {
     halt();
     long lost = disk.losePower(world.random);
@@ -210,7 +210,7 @@ final class SimMachine implements MachineStore.Listener {
     hostility = null;
   }
 
-  /** Says goodbye to everybody; a moment later the process is to be ended. */
+  /// Says goodbye to everybody; a moment later the process is to be ended.
   void leave() {
     transfer.close();
     peers.sync().close();
@@ -218,7 +218,7 @@ final class SimMachine implements MachineStore.Listener {
     host = null;
   }
 
-  /** Works on the disk of a machine that is off as if its clock were so far behind. */
+  /// Works on the disk of a machine that is off as if its clock were so far behind.
   void offline(long behindMillis, Consumer<InlineStore> work) {
     skewMillis = -behindMillis;
     openStore();
@@ -228,7 +228,7 @@ final class SimMachine implements MachineStore.Listener {
     skewMillis = 0;
   }
 
-  /** A request of a client, as the HTTP edge lets it in. */
+  /// A request of a client, as the HTTP edge lets it in.
   Future<Outcome> request(SignedRecord record) {
     return request(record, Source.LOCAL);
   }
@@ -260,7 +260,7 @@ final class SimMachine implements MachineStore.Listener {
     return world.wallOffset() + skewMillis;
   }
 
-  /** The time that this machine believes it is. */
+  /// The time that this machine believes it is.
   long clock() {
     return world.wallClock() + skewMillis;
   }
@@ -329,7 +329,7 @@ final class SimMachine implements MachineStore.Listener {
     return ledger;
   }
 
-  /** The node as the author of ops. */
+  /// The node as the author of ops.
   SimUser signer() {
     return new SimUser(0, SigningKey.of(key.secret()));
   }

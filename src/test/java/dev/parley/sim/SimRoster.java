@@ -23,17 +23,15 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The roster of a private network: its founding, and how its ops are signed and sent. */
+/// The roster of a private network: its founding, and how its ops are signed and sent.
 final class SimRoster {
 
-  /** A key with a role, and the op that gave it that role. */
+  /// A key with a role, and the op that gave it that role.
   record Holder(SimUser user, Hash add) {}
 
-  /**
-   * An op before it is signed.
-   *
-   * @param group null for an op of the roster
-   */
+  /// An op before it is signed.
+  ///
+  /// @param group null for an op of the roster
   record Draft(SimUser author, OpType type, Address target, Role role, Terms terms, Hash group) {
 
     static Draft add(SimUser author, Address target, Role role) {
@@ -65,7 +63,7 @@ final class SimRoster {
   private final List<MemberOp> founding = new ArrayList<>();
   private int keys;
 
-  /** Founds the network with all machines, one admin, and these members. */
+  /// Founds the network with all machines, one admin, and these members.
   SimRoster(World world, List<SimUser> members) {
     this.world = world;
     root = newKey();
@@ -94,7 +92,7 @@ final class SimRoster {
     return founding.getFirst().chat();
   }
 
-  /** The ops that each node has from the start. */
+  /// The ops that each node has from the start.
   List<SignedRecord> founding() {
     return founding.stream().map(SimRoster::stamped).toList();
   }
@@ -128,7 +126,7 @@ final class SimRoster {
     return op.group() == null ? id() : op.group();
   }
 
-  /** Sends an op that is after all that the node has, as an honest admin's client does. */
+  /// Sends an op that is after all that the node has, as an honest admin's client does.
   void sendAfterAll(SimMachine machine, Draft op, Consumer<MemberOp> stored) {
     List<Hash> heads = machine.store().heads(chatOf(op));
     if (heads.isEmpty()) {
@@ -166,7 +164,7 @@ final class SimRoster {
         });
   }
 
-  /** Signs an op that no honest node would accept from a client, and pushes it as a peer does. */
+  /// Signs an op that no honest node would accept from a client, and pushes it as a peer does.
   MemberOp push(SimMachine machine, Draft draft, List<Hash> prev) {
     MemberOp op = sign(draft, prev, machine.name(), world.wallClock());
     machine.records().submit(List.of(stamped(op)));
@@ -178,7 +176,7 @@ final class SimRoster {
     world.chronicle.fault(kind, kind + ": " + op.key().toHex().substring(0, 8));
   }
 
-  /** The record with the stamp that its node would have given it at once. */
+  /// The record with the stamp that its node would have given it at once.
   static SignedRecord stamped(SignedRecord record) {
     return record.withHlc(Hlc.of(record.signed().originTs(), 0));
   }

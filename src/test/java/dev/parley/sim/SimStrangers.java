@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Keys that never join, and whose records a hostile node pushes into a private network. */
+/// Keys that never join, and whose records a hostile node pushes into a private network.
 final class SimStrangers {
 
   private static final int RECORDS = 40;
@@ -19,7 +19,7 @@ final class SimStrangers {
   private final World world;
   private final SimUsers keys;
 
-  /** The newest op of each of their groups. */
+  /// The newest op of each of their groups.
   private final Map<Hash, List<Hash>> heads = new HashMap<>();
 
   SimStrangers(World world) {
@@ -27,7 +27,7 @@ final class SimStrangers {
     this.keys = new SimUsers(world.random, world.authorship, false);
   }
 
-  /** In any order, and not all of it: so some ops come before their create, or without one. */
+  /// In any order, and not all of it: so some ops come before their create, or without one.
   void flood(SimMachine machine) {
     for (SignedRecord held : StoreSnapshot.records(machine.store(), Domain.MEMBERS, 0)) {
       MemberOp op = (MemberOp) held;

@@ -16,17 +16,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
 
-/**
- * Users who upload files. Some give up, some withdraw their file, and all go on at another node if
- * theirs fails. Each piece that a node has acknowledged must reach all nodes.
- */
+/// Users who upload files. Some give up, some withdraw their file, and all go on at another node if
+/// theirs fails. Each piece that a node has acknowledged must reach all nodes.
 final class SimUploads {
 
   private static final int MOST_PAUSE_MILLIS = 12_000;
   private static final int MOST_STEP_MILLIS = 2_000;
   private static final int MOST_LAST_BYTES = 3_000;
 
-  /** The list has the index {@link FileRequest#LIST}. */
+  /// The list has the index [FileRequest#LIST].
   private record Acknowledged(SampleFile file, int index) {}
 
   private final World world;
@@ -108,7 +106,7 @@ final class SimUploads {
     return machine.store().answer(query).file();
   }
 
-  /** The first acknowledged piece of a live file that an honest node lacks; null if none. */
+  /// The first acknowledged piece of a live file that an honest node lacks; null if none.
   String firstMissing() {
     for (Acknowledged piece : acknowledged) {
       for (SimMachine machine : world.honest()) {

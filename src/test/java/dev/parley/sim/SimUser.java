@@ -10,7 +10,7 @@ import dev.parley.protocol.records.SigningString;
 import java.util.Random;
 import java.util.function.Function;
 
-/** Somebody with a key. */
+/// Somebody with a key.
 record SimUser(int number, SigningKey key) {
 
   static SimUser of(int number, Random random) {
@@ -24,7 +24,7 @@ record SimUser(int number, SigningKey key) {
     return key.address();
   }
 
-  /** Signs for a node. */
+  /// Signs for a node.
   <R extends SignedRecord> R sign(NodeId node, long ts, Function<Signed, R> content) {
     int version = number % 2 == 0 ? SigningString.PLAIN : SigningString.PERSONAL_SIGN;
     return new RequestSigner(key, version, node).record(ts, content);

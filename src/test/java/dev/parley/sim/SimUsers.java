@@ -26,7 +26,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** People who know nothing of the network's troubles, and what they might want to sign next. */
+/// People who know nothing of the network's troubles, and what they might want to sign next.
 final class SimUsers {
 
   private static final int COUNT = 6;
@@ -46,9 +46,7 @@ final class SimUsers {
 
   private record Group(Hash chat, ChatKind kind, SimUser creator) {}
 
-  /**
-   * @param large whether some of them write much
-   */
+  /// @param large whether some of them write much
   SimUsers(Random random, SignedRecords authorship, boolean large) {
     this.random = random;
     this.large = large;
@@ -58,11 +56,9 @@ final class SimUsers {
     }
   }
 
-  /**
-   * Something that somebody signs at a moment for a node.
-   *
-   * @param heads what the node says are the heads of a group
-   */
+  /// Something that somebody signs at a moment for a node.
+  ///
+  /// @param heads what the node says are the heads of a group
   SignedRecord next(NodeId node, long ts, Function<Hash, List<Hash>> heads) {
     int choice = random.nextInt(100);
     if (groups.isEmpty() || choice < 4 && groups.size() < MOST_GROUPS) {
@@ -77,7 +73,7 @@ final class SimUsers {
     return message(node, ts);
   }
 
-  /** Something to say. */
+  /// Something to say.
   SignedRecord message(NodeId node, long ts) {
     Written next = !written.isEmpty() && random.nextInt(8) == 0 ? delete(node, ts) : text(node, ts);
     written.add(next);
@@ -113,7 +109,7 @@ final class SimUsers {
     };
   }
 
-  /** Names one of the latest messages, which may be on its way, and any other, whoever wrote it. */
+  /// Names one of the latest messages, which may be on its way, and any other, whoever wrote it.
   private Written delete(NodeId node, long ts) {
     Written own = written.get(Math.max(0, written.size() - 1 - random.nextInt(20)));
     Message target = own.message();
@@ -133,7 +129,7 @@ final class SimUsers {
     return new Written(own.author(), sign(own.author(), node, ts, content));
   }
 
-  /** Picks a chat for a file, and returns what makes its records of any size. */
+  /// Picks a chat for a file, and returns what makes its records of any size.
   BiFunction<Long, Signed, FileRecord> fileTo(Hash file) {
     if (groups.isEmpty() || random.nextInt(3) > 0) {
       SimUser peer = anybody();
@@ -178,7 +174,7 @@ final class SimUsers {
                 by));
   }
 
-  /** Mostly by the creator, who is an admin until somebody removes it. */
+  /// Mostly by the creator, who is an admin until somebody removes it.
   private SignedRecord change(NodeId node, long ts, Function<Hash, List<Hash>> heads) {
     Group group = anyGroup();
     List<Hash> prev = heads.apply(group.chat());
@@ -223,13 +219,13 @@ final class SimUsers {
     return authorship.note(author.sign(node, ts, content));
   }
 
-  /** Lets a further user write from now on. */
+  /// Lets a further user write from now on.
   SimUser add(SimUser user) {
     users.add(user);
     return user;
   }
 
-  /** Lets them write and sign ops in somebody else's group. */
+  /// Lets them write and sign ops in somebody else's group.
   void know(MemberOp op) {
     if (op.kind() != ChatKind.NETWORK) {
       groups.add(new Group(op.chat(), op.kind(), anybody()));

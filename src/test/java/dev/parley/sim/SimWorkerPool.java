@@ -6,7 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.concurrent.Callable;
 
-/** Cores that take their time: work that was asked for first may be done last. */
+/// Cores that take their time: work that was asked for first may be done last.
 final class SimWorkerPool implements WorkerPool {
 
   private static final int MOST_MILLIS = 4;

@@ -22,26 +22,24 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/**
- * One network from one seed: it is used, it suffers, it is left in peace, and then all nodes have
- * to hold the same.
- */
+/// One network from one seed: it is used, it suffers, it is left in peace, and then all nodes have
+/// to hold the same.
 public final class Simulation {
 
   private static final long LOOK_MILLIS = 1_000;
   private static final long CHECK_MILLIS = 15_000;
 
-  /** Within which a network in peace has to agree. */
+  /// Within which a network in peace has to agree.
   private static final long PATIENCE_MILLIS = 600_000;
 
   private static final long STAYS_SO_MILLIS = 30_000;
 
-  /** Of one node, in that time. */
+  /// Of one node, in that time.
   private static final int MOST_SESSIONS_AT_REST = 12;
 
   private static final int MOST_BYTES_AT_REST = 50_000;
 
-  /** Past retention, in its last day, and well within. */
+  /// Past retention, in its last day, and well within.
   private static final List<Long> AGES = List.of(31 * Hlc.DAY_MS, 30 * Hlc.DAY_MS, 20 * Hlc.DAY_MS);
 
   private static final long NIGHT = 3_660_000;
@@ -68,7 +66,7 @@ public final class Simulation {
     isPrivate = options.isPrivate();
   }
 
-  /** Runs one seed from beginning to end. */
+  /// Runs one seed from beginning to end.
   public static SimulationResult run(long seed, SimulationOptions options) {
     Path directory;
     try {
@@ -142,7 +140,7 @@ public final class Simulation {
     faults.start();
   }
 
-  /** Two of the users are strangers until they join. */
+  /// Two of the users are strangers until they join.
   private void found() {
     world.roster = new SimRoster(world, users.first(4));
     for (SimMachine machine : world.machines) {
@@ -156,7 +154,7 @@ public final class Simulation {
     return world.plan.has(Trait.LATE) && machine.index() == world.plan.nodes() - 1;
   }
 
-  /** What happened on a machine before it met the others. */
+  /// What happened on a machine before it met the others.
   private void use(InlineStore store) {
     SimMachine machine = world.machines.getFirst();
     for (int i = 0; i < OLD_RECORDS; i++) {
@@ -191,7 +189,7 @@ public final class Simulation {
     }
   }
 
-  /** No honest node may hold anything against another. */
+  /// No honest node may hold anything against another.
   private void checkBlame(SimMachine machine) {
     for (SimMachine other : world.honest()) {
       if (other != machine && machine.peers().sync().score(other.address().peer()) < 0) {
@@ -340,7 +338,7 @@ public final class Simulation {
     }
   }
 
-  /** Also what a store derives from its records has to be right on the disk. */
+  /// Also what a store derives from its records has to be right on the disk.
   private void end() {
     for (SimMachine machine : new ArrayList<>(world.machines)) {
       if (!machine.isOff()) {

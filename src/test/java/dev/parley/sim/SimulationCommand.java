@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs many seeds from the command line; the documentation page on simulation has the command. */
+/// Runs many seeds from the command line; the documentation page on simulation has the command.
 @Command(
     name = "simulation",
     showDefaultValues = true,

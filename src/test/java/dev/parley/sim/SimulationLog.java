@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What happened in a simulation, and the first thing that should not have. */
+/// What happened in a simulation, and the first thing that should not have.
 final class SimulationLog {
 
   private static final int REMEMBERED = 40;
@@ -40,7 +40,7 @@ final class SimulationLog {
     event(words);
   }
 
-  /** Something broke; what breaks later may be a consequence. */
+  /// Something broke; what breaks later may be a consequence.
   void broken(String what) {
     if (failure == null) {
       event("broken: " + what);

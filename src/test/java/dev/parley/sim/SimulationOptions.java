@@ -4,14 +4,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/**
- * What a simulation is to be like, where the seed is not to choose.
- *
- * @param nodes how many; 0 to let the seed choose from 3 to 7
- * @param minutes of virtual time with faults; 0 to let the seed choose
- * @param isPrivate whether the network has a roster
- * @param directory where the machines have their disks
- */
+/// What a simulation is to be like, where the seed is not to choose.
+///
+/// @param nodes how many; 0 to let the seed choose from 3 to 7
+/// @param minutes of virtual time with faults; 0 to let the seed choose
+/// @param isPrivate whether the network has a roster
+/// @param directory where the machines have their disks
 public record SimulationOptions(int nodes, int minutes, boolean isPrivate, Path directory) {
 
   private static final Path MEMORY = Path.of("/dev/shm");
@@ -30,7 +28,7 @@ public record SimulationOptions(int nodes, int minutes, boolean isPrivate, Path 
     }
   }
 
-  /** The seed chooses; the disks are in memory where there is such a directory. */
+  /// The seed chooses; the disks are in memory where there is such a directory.
   public static SimulationOptions fromSeed() {
     Path directory =
         Files.isWritable(MEMORY) ? MEMORY : Path.of(System.getProperty("java.io.tmpdir"));

@@ -6,17 +6,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * What became of a seed.
- *
- * @param trace a hash of all that happened: equal for equal histories
- * @param records that every node held at the end
- * @param virtualMillis that passed
- * @param convergenceMillis from the end of the faults until all nodes held the same; -1 if never
- * @param faults how many of each kind
- * @param failure what broke; null if nothing did
- * @param lastEvents what happened before that
- */
+/// What became of a seed.
+///
+/// @param trace a hash of all that happened: equal for equal histories
+/// @param records that every node held at the end
+/// @param virtualMillis that passed
+/// @param convergenceMillis from the end of the faults until all nodes held the same; -1 if never
+/// @param faults how many of each kind
+/// @param failure what broke; null if nothing did
+/// @param lastEvents what happened before that
 public record SimulationResult(
     long seed,
     String trace,

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What many seeds came to. */
+/// What many seeds came to.
 public final class SimulationSummary {
 
   private final Map<String, Integer> faults = new TreeMap<>();
@@ -18,7 +18,7 @@ public final class SimulationSummary {
   private long virtualMillis;
   private long wallMillis;
 
-  /** Adds a seed that took so long. */
+  /// Adds a seed that took so long.
   public void add(SimulationResult result, long tookMillis) {
     seeds++;
     failed += result.passed() ? 0 : 1;
@@ -55,7 +55,7 @@ public final class SimulationSummary {
     return Collections.unmodifiableMap(faults);
   }
 
-  /** The time to convergence that so many percent of the networks needed at most. */
+  /// The time to convergence that so many percent of the networks needed at most.
   public long convergence(int percent) {
     if (convergences.isEmpty()) {
       return -1;

@@ -12,15 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** All that a store holds, for those who stand outside of the network. */
+/// All that a store holds, for those who stand outside of the network.
 final class StoreSnapshot {
 
-  /** Later than anything in a simulation. */
+  /// Later than anything in a simulation.
   private static final long END = 1L << 42;
 
   private StoreSnapshot() {}
 
-  /** The digest of each domain. */
+  /// The digest of each domain.
   static List<RangeDigest> digests(InlineStore store, ToLongFunction<Domain> cutoffs) {
     List<RangeDigest> digests = new ArrayList<>();
     for (Domain domain : Domain.values()) {
@@ -35,7 +35,7 @@ final class StoreSnapshot {
     return Range.ofMs(domain.expires() ? cutoffMs : 0, END);
   }
 
-  /** All records of a domain as they are encoded, in the order of their stamps. */
+  /// All records of a domain as they are encoded, in the order of their stamps.
   static List<Bytes> export(InlineStore store, Domain domain, long cutoffMs) {
     SyncQuery.Scan query = new SyncQuery.Scan(domain, kept(domain, cutoffMs), Integer.MAX_VALUE);
     return store.answer(query).records().stream().map(Bytes::of).toList();

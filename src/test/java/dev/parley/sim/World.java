@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** What all parts of a simulation share. */
+/// What all parts of a simulation share.
 final class World {
 
   private static final int DAY_MILLIS = 86_400_000;
@@ -20,7 +20,7 @@ final class World {
   final SimNetwork network;
   final Random random;
 
-  /** For what no crash of a machine ends: clients and faults. */
+  /// For what no crash of a machine ends: clients and faults.
   final Loop loop;
 
   final SimulationLog chronicle;
@@ -28,10 +28,10 @@ final class World {
   final Path directory;
   final List<SimMachine> machines = new ArrayList<>();
 
-  /** Null unless the network is private. */
+  /// Null unless the network is private.
   SimRoster roster;
 
-  /** Added to all clocks, so that the simulated days begin at any time. */
+  /// Added to all clocks, so that the simulated days begin at any time.
   private long wallOffset;
 
   World(long seed, SimulationOptions options, Path directory) {
@@ -48,13 +48,13 @@ final class World {
     this.directory = directory;
   }
 
-  /** All machines sleep: their clocks go on, and nothing else does. */
+  /// All machines sleep: their clocks go on, and nothing else does.
   void sleep(long millis) {
     wallOffset += millis;
     chronicle.event("all sleep for " + millis + " ms");
   }
 
-  /** The right time. */
+  /// The right time.
   long wallClock() {
     return loop.wallClock();
   }

@@ -47,10 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Three nodes behind the real Caddy and nginx, with round robin for each request. {@code
- * -Dparley.restarts=12 -Dparley.users=20} makes the rolling restart larger.
- */
+/// Three nodes behind the real Caddy and nginx, with round robin for each request.
+/// `-Dparley.restarts=12 -Dparley.users=20` makes the rolling restart larger.
 @Tag("slow")
 @Order(1)
 @ExtendWith(VertxExtension.class)
@@ -67,12 +65,12 @@ class BalancerTest {
   private final Set<Hash> heard = ConcurrentHashMap.newKeySet();
   private volatile boolean isOver;
 
-  /** Whether a node could not continue the stream of events, and has said so. */
+  /// Whether a node could not continue the stream of events, and has said so.
   private volatile boolean mustRead;
 
   @TempDir private Path directory;
 
-  /** One network serves both parts, since starting it costs more than they do. */
+  /// One network serves both parts, since starting it costs more than they do.
   @ParameterizedTest
   @EnumSource
   void commands_and_a_rolling_restart_under_load_meet_no_refusal(Balancer.Kind kind, Vertx vertx)
@@ -122,7 +120,7 @@ class BalancerTest {
             .listen(0, "127.0.0.1"));
   }
 
-  /** A dial reaches the node that it wants only by chance. */
+  /// A dial reaches the node that it wants only by chance.
   @Tag("release")
   @ParameterizedTest
   @EnumSource
@@ -196,7 +194,7 @@ class BalancerTest {
     return result.out();
   }
 
-  /** The clients do not repeat a request that has failed. */
+  /// The clients do not repeat a request that has failed.
   private void restartUnderLoad(Vertx vertx, BalancedNetwork network) throws Exception {
     ParleyClientImpl listener = network.member();
     listen(listener);
@@ -246,7 +244,7 @@ class BalancerTest {
     await().untilTrue(isReady);
   }
 
-  /** Sends a message and reads the chat, again and again. */
+  /// Sends a message and reads the chat, again and again.
   private void talk(Vertx vertx, ParleyClientImpl user, Recipient to, AtomicBoolean stopped) {
     if (isOver) {
       stopped.set(true);

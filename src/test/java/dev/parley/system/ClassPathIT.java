@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Parley on the class path of another program. */
+/// Parley on the class path of another program.
 @Tag("slow")
 class ClassPathIT {
 
@@ -26,7 +26,7 @@ class ClassPathIT {
 
   @TempDir private Path directory;
 
-  /** A program that logs two lines. */
+  /// A program that logs two lines.
   static final class Program {
 
     public static void main(String[] args) {
@@ -73,7 +73,7 @@ class ClassPathIT {
     assertThat(outputOfProgram()).contains("a warning").doesNotContain("an info");
   }
 
-  /** Runs a copy of the program, away from the logging configuration of the tests. */
+  /// Runs a copy of the program, away from the logging configuration of the tests.
   private String outputOfProgram() throws Exception {
     String name = Program.class.getName().replace('.', '/') + ".class";
     Files.createDirectories(directory.resolve(name).getParent());

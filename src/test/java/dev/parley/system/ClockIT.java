@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A machine whose clock is a month ahead when it starts, and right the next time. */
+/// A machine whose clock is a month ahead when it starts, and right the next time.
 @Tag("slow")
 class ClockIT {
 

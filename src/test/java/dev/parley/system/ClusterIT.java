@@ -41,10 +41,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A cluster of processes that are killed. They have the same ports at different addresses, and know
- * only one name for all of them, as in Kubernetes.
- */
+/// A cluster of processes that are killed. They have the same ports at different addresses, and
+/// know only one name for all of them, as in Kubernetes.
 @NeedsLinux
 @Tag("slow")
 @Order(1)
@@ -73,10 +71,8 @@ class ClusterIT {
         directory.resolve("hosts"), STORE + " members.test\n" + FRONT + " members.test\n");
   }
 
-  /**
-   * The sockets of a killed member are reset if they have unread data, and the test's Vert.x logs
-   * that.
-   */
+  /// The sockets of a killed member are reset if they have unread data, and the test's Vert.x logs
+  /// that.
   @Test
   @Tag("smoke")
   @ExpectedErrors("failed with error(-104)")
@@ -186,7 +182,7 @@ class ClusterIT {
     return Jar.run(directory, Map.of("PARLEY_NODE_KEY_FILE", "node.key"), words);
   }
 
-  /** Starts a member, whose data directory is named after its first role. */
+  /// Starts a member, whose data directory is named after its first role.
   private JarNode start(String host, String roles, String... flags) throws IOException {
     Map<String, String> settings = new HashMap<>(JarNode.UNLIMITED);
     settings.put("PARLEY_CLUSTER_ENABLED", "true");
@@ -226,12 +222,12 @@ class ClusterIT {
     return writing;
   }
 
-  /** A listener at 127.0.0.x, as Linux writes it. */
+  /// A listener at 127.0.0.x, as Linux writes it.
   private static String tcp(int x, int port) {
     return String.format(Locale.ROOT, "tcp %02X00007F:%04X", x, port);
   }
 
-  /** The TCP sockets on which a process listens, and all its UDP sockets. */
+  /// The TCP sockets on which a process listens, and all its UDP sockets.
   private static List<String> openPorts(JarNode node) throws IOException {
     Path process = Path.of("/proc/" + node.pid());
     List<String> files = new ArrayList<>();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Hundreds of clients ask for as much as they may, at once, of a node with the documented heap. */
+/// Hundreds of clients ask for as much as they may, at once, of a node with the documented heap.
 @Isolated("it keeps every core busy")
 @Tag("slow")
 @NeedsLinux
@@ -43,7 +43,7 @@ class CrowdAttackIT {
   private static final String LONG = "x".repeat(60_000);
   private static final String ORDINARY = "x".repeat(1_000);
 
-  /** The answers to so many clients do not fit into the heap together. */
+  /// The answers to so many clients do not fit into the heap together.
   private static final int READERS = TestSize.of(200, 450);
 
   private static final int WRITERS = TestSize.of(450, 900);
@@ -79,7 +79,7 @@ class CrowdAttackIT {
     return () -> ManyConnections.get(alice, path);
   }
 
-  /** So many clients, each with the same requests; what they were answered, all being served. */
+  /// So many clients, each with the same requests; what they were answered, all being served.
   private static Map<Integer, Integer> all(URI url, int clients, List<Supplier<byte[]>> requests)
       throws IOException {
     try (ManyConnections crowd = new ManyConnections(url)) {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two nodes, one of which has lost a part of its files: it says so, and gets it back. */
+/// Two nodes, one of which has lost a part of its files: it says so, and gets it back.
 @Order(1)
 @Tag("slow")
 @ExpectedErrors("acknowledged records are missing")

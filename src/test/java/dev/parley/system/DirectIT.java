@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The two commands as they are shipped, each in a process of its own. */
+/// The two commands as they are shipped, each in a process of its own.
 @Tag("slow")
 @Order(2)
 class DirectIT {

@@ -44,10 +44,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Maven builds the project in {@code src/test/embedding/example} against the library and its pom,
- * and its two programs run with exactly the jars that Maven has chosen.
- */
+/// Maven builds the project in `src/test/embedding/example` against the library and its pom, and
+/// its two programs run with exactly the jars that Maven has chosen.
 @Tag("slow")
 @Order(2)
 class EmbeddingIT {
@@ -65,7 +63,7 @@ class EmbeddingIT {
   private static Vertx vertx;
   private static Portal portal;
 
-  /** The example portal, in a process of its own. */
+  /// The example portal, in a process of its own.
   private record Portal(InteractiveProcess process, URI url) implements AutoCloseable {
 
     static Portal start(Path data) throws IOException {
@@ -87,7 +85,7 @@ class EmbeddingIT {
       return send(form(path, cookie, form));
     }
 
-    /** Returns the cookie of a new session. */
+    /// Returns the cookie of a new session.
     String logIn(String user, String password) {
       return cookieOf(post("/login", NO_SESSION, "user=" + user + "&password=" + password));
     }
@@ -145,7 +143,7 @@ class EmbeddingIT {
     return response.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
   }
 
-  /** Returns the ids of all groups that the node lists for the user of a session. */
+  /// Returns the ids of all groups that the node lists for the user of a session.
   private static List<Hash> groupsOf(String cookie, Portal at, Path data) throws IOException {
     String key = new JsonObject(at.get("/chat/account", cookie).body()).getString("key");
     // The Java client sends no cookie, so it uses the node's own port.

@@ -40,15 +40,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Three processes of a private network serve the people of {@link SoakUsers}: no request fails, and
- * each message reaches its listener.
- *
- * <p>There are 1 000 listeners. The test first measures the capacity of the nodes, and then sends a
- * third of that for an hour, or {@code -Dparley.minutes}. It prints 30 rows, and fails if memory,
- * open files, threads or the CPU time per message have grown. Latency depends on what else the host
- * is doing, so its limit only detects a stall.
- */
+/// Three processes of a private network serve the people of [SoakUsers]: no request fails, and each
+/// message reaches its listener.
+///
+/// There are 1 000 listeners. The test first measures the capacity of the nodes, and then sends a
+/// third of that for an hour, or `-Dparley.minutes`. It prints 30 rows, and fails if memory, open
+/// files, threads or the CPU time per message have grown. Latency depends on what else the host is
+/// doing, so its limit only detects a stall.
 @Tag("release")
 @NeedsLinux
 class EnduranceIT {
@@ -58,18 +56,18 @@ class EnduranceIT {
   private static final int ROWS = 30;
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-  /** The limit for the slowest response and the slowest delivery. */
+  /// The limit for the slowest response and the slowest delivery.
   private static final double STALL_MS = 30_000;
 
-  /** Java compiles for some minutes before a node is as fast as it can be. */
+  /// Java compiles for some minutes before a node is as fast as it can be.
   private static final int FULL_SPEED_MINUTES = Math.max(1, Math.min(6, MINUTES / 2));
 
-  /** The documented bounds of the index of arrivals, and of RocksDB's cache with some slack. */
+  /// The documented bounds of the index of arrivals, and of RocksDB's cache with some slack.
   private static final double INDEX_MIB = 40;
 
   private static final double ROCKS_MIB = 96 * 1.1;
 
-  /** Without the second option a collection leaves gaps, which count as live objects. */
+  /// Without the second option a collection leaves gaps, which count as live objects.
   private static final String JAVA_OPTIONS =
       Jar.SMALL_MACHINE
           + " -XX:MarkSweepDeadRatio=0"
@@ -165,7 +163,7 @@ class EnduranceIT {
     chatter = new SoakUsers(vertx, urls, people);
   }
 
-  /** Opens a stream, and returns the first event that says how that went. */
+  /// Opens a stream, and returns the first event that says how that went.
   private LiveEvent open(URI node, SigningKey key, String cursor) throws Exception {
     ParleyClientImpl client = ParleyClientImpl.create(vertx, ClientOptions.of(node, key));
     Promise<LiveEvent> first = Promise.promise();
@@ -189,7 +187,7 @@ class EnduranceIT {
     return nodes.getLast();
   }
 
-  /** The messages that reach their listeners in a second, in the best minute at full speed. */
+  /// The messages that reach their listeners in a second, in the best minute at full speed.
   private double capacity(int minutes) {
     double best = 0;
     for (int minute = 1; minute <= minutes; minute++) {
@@ -264,10 +262,8 @@ class EnduranceIT {
         row.generatorCpuSeconds());
   }
 
-  /**
-   * Compares the first half of the rows with the second. The index of arrivals and RocksDB's cache
-   * may grow, but only to their bounds.
-   */
+  /// Compares the first half of the rows with the second. The index of arrivals and RocksDB's cache
+  /// may grow, but only to their bounds.
   private void judge(List<Row> rows) {
     System.out.printf(
         Locale.ROOT, "the medians of both halves of the last %d rows:%n", rows.size());
@@ -289,10 +285,8 @@ class EnduranceIT {
     }
   }
 
-  /**
-   * A node's CPU time between the rows, in percent of the load generator's. The generator's work
-   * per message is constant, so the varying speed of a shared host cancels out.
-   */
+  /// A node's CPU time between the rows, in percent of the load generator's. The generator's work
+  /// per message is constant, so the varying speed of a shared host cancels out.
   private static List<Double> relativeCpu(List<Row> rows, int node) {
     List<Double> percents = new ArrayList<>();
     for (int i = 1; i < rows.size(); i++) {

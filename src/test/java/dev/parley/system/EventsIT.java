@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A client listens while its node is killed, the network fails, and the client itself restarts. */
+/// A client listens while its node is killed, the network fails, and the client itself restarts.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class EventsIT {
@@ -39,10 +39,10 @@ class EventsIT {
 
   private final List<Hash> told = Collections.synchronizedList(new ArrayList<>());
 
-  /** The client that listens now. */
+  /// The client that listens now.
   private ParleyClient listener;
 
-  /** What a program saves to go on after a restart. */
+  /// What a program saves to go on after a restart.
   private String cursor;
 
   @Test
@@ -84,7 +84,7 @@ class EventsIT {
     return JarNode.at("127.0.0.1:" + port, directory.resolve("data"), JarNode.UNLIMITED);
   }
 
-  /** Replaces the listener by one that knows only the cursor, and waits for its first event. */
+  /// Replaces the listener by one that knows only the cursor, and waits for its first event.
   private void restartListener(ParleyClient next) throws InterruptedException {
     CountDownLatch connected = new CountDownLatch(1);
     synchronized (this) {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Bots and scripts of the documentation do what it says, exactly as they are printed. */
+/// Bots and scripts of the documentation do what it says, exactly as they are printed.
 @Tag("slow")
 @Order(2)
 class ExamplesIT {
@@ -65,7 +65,7 @@ class ExamplesIT {
     await(vertx.close());
   }
 
-  /** The code block of a page that has these words. */
+  /// The code block of a page that has these words.
   private static String example(String page, String words) throws IOException {
     return List.of(Files.readString(DOCS.resolve(page)).split("```[a-z]*\n")).stream()
         .filter(part -> part.contains(words))

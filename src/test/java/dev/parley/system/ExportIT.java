@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Export, import and backup in processes that are killed, or that root runs. */
+/// Export, import and backup in processes that are killed, or that root runs.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class ExportIT {
@@ -55,7 +55,7 @@ class ExportIT {
     succeeds("import", complete, "--from", file);
   }
 
-  /** Lets an import read all but the end of the file, which is more than its buffers hold. */
+  /// Lets an import read all but the end of the file, which is more than its buffers hold.
   private static Process importMost(ProcessBuilder command) throws IOException {
     Process process = command.redirectError(Redirect.INHERIT).start();
     byte[] lines = Files.readAllBytes(file);
@@ -64,7 +64,7 @@ class ExportIT {
     return process;
   }
 
-  /** Does not close the process's input, which would end the import. */
+  /// Does not close the process's input, which would end the import.
   private static void kill(Process process) throws InterruptedException {
     List<ProcessHandle> children = process.descendants().toList();
     process.toHandle().destroyForcibly();
@@ -97,7 +97,7 @@ class ExportIT {
         .contains("truncated");
   }
 
-  /** The node's process reads files of its database for a backup, which ends its locks on them. */
+  /// The node's process reads files of its database for a backup, which ends its locks on them.
   @Test
   void import_and_compact_find_a_running_node_after_it_has_made_a_backup(Vertx vertx)
       throws Exception {
@@ -170,7 +170,7 @@ class ExportIT {
     return command.directory(directory.toFile());
   }
 
-  /** All paths below a directory, each with one attribute. */
+  /// All paths below a directory, each with one attribute.
   private static List<String> files(Path root, String attribute) throws IOException {
     List<String> lines = new ArrayList<>();
     try (Stream<Path> files = Files.walk(root)) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two nodes, of which one is killed while two people talk. */
+/// Two nodes, of which one is killed while two people talk.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class FailoverIT {

@@ -274,7 +274,7 @@ class FatJarIT {
         run("node", "--http", "127.0.0.1:0", "--data", "file/data"), 1, "data directory file/data");
   }
 
-  /** Needs no mounting: not even root can create a file in {@code /proc}. */
+  /// Needs no mounting: not even root can create a file in `/proc`.
   @Test
   @NeedsLinux
   void a_data_directory_that_cannot_be_written_is_refused() throws Exception {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lines with which the page on libp2p lets others take part. */
+/// The lines with which the page on libp2p lets others take part.
 @ExtendWith(VertxExtension.class)
 @Tag("release")
 class ForeignPeerIT {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A disk that runs full: writes are refused with words, reads go on, nothing answered is lost. */
+/// A disk that runs full: writes are refused with words, reads go on, nothing answered is lost.
 @Order(1)
 @Tag("slow")
 @ExpectedErrors({"writes are refused", "cannot write: ", "cannot sync the log: "})
@@ -92,7 +92,7 @@ class FullDiskIT {
     return environment;
   }
 
-  /** Leaves about so much of the disk free. */
+  /// Leaves about so much of the disk free.
   private static Path fill(Path disk, int freeMebibytes) throws IOException {
     Path ballast = disk.resolve("ballast");
     try (OutputStream out = Files.newOutputStream(ballast)) {
@@ -157,7 +157,7 @@ class FullDiskIT {
     }
   }
 
-  /** The free space shows nothing of this, so the node notices only when a write fails. */
+  /// The free space shows nothing of this, so the node notices only when a write fails.
   @ParameterizedTest
   @ValueSource(strings = {ENGLISH, TURKISH})
   void a_disk_without_inodes_refuses_files_until_some_are_freed(String locale) throws Exception {
@@ -205,7 +205,7 @@ class FullDiskIT {
     return files;
   }
 
-  /** Needs no mounting: a limit on the size of files makes writes fail as a full disk does. */
+  /// Needs no mounting: a limit on the size of files makes writes fail as a full disk does.
   @Test
   @NeedsLinux
   void failing_disk_writes_are_refused_and_nothing_is_lost() throws Exception {

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The story of {@code GrowthBenchmark} at a small size, and without its timings. */
+/// The story of `GrowthBenchmark` at a small size, and without its timings.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class GrowthIT {
 
-  /** More than one sketch may cover. */
+  /// More than one sketch may cover.
   private static final int RECORDS = 150_000;
 
   private static LargeStore large;

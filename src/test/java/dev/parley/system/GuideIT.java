@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The client that the documentation builds works as it is printed, and so do its example files. */
+/// The client that the documentation builds works as it is printed, and so do its example files.
 @Order(2)
 @Tag("release")
 class GuideIT {
@@ -128,7 +128,7 @@ class GuideIT {
     assertThat(output(program, all.replace("to all", "to you"))).startsWith("line 10 is forged");
   }
 
-  /** A message does not wait for tokens, so a retry may reach a sibling before the original. */
+  /// A message does not wait for tokens, so a retry may reach a sibling before the original.
   private static String retryStatus(URI url) {
     return url.equals(node.url()) ? "known" : "accepted";
   }
@@ -158,7 +158,7 @@ class GuideIT {
     return Files.writeString(file, program.replace(DEFAULT_URL, url.toString()));
   }
 
-  /** One behind the other, the blocks of a language are a program. */
+  /// One behind the other, the blocks of a language are a program.
   private static String blocks(Path page, String language) throws IOException {
     return BLOCK
         .matcher(Files.readString(page))
@@ -168,7 +168,7 @@ class GuideIT {
         .collect(Collectors.joining("\n"));
   }
 
-  /** Runs a program to its end. All programs tell the same story. */
+  /// Runs a program to its end. All programs tell the same story.
   private static String run(String... command) throws Exception {
     ProcessBuilder starting = new ProcessBuilder(command).directory(directory.toFile());
     starting
@@ -184,7 +184,7 @@ class GuideIT {
     return told;
   }
 
-  /** The interpreter of an environment with the packages that the page names. */
+  /// The interpreter of an environment with the packages that the page names.
   private static synchronized String python() throws Exception {
     Path interpreter = PYTHON.resolve("bin").resolve("python3");
     Path installed = PYTHON.resolve("installed-from.txt");

@@ -56,15 +56,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Kills the process of a private node at random moments, while it stores messages, ops and files,
- * expires, purges and makes backups. After each kill, its directory and its backups are compared
- * with a {@link AcknowledgementLog} of all answers.
- *
- * <p>{@code -Dparley.kills} sets the number of kills. {@code -Dparley.seed} chooses the work and
- * the moments, but not what the threads happen to do at them. The node's clock moves on by a day at
- * every other start, so records expire, and the store stays small.
- */
+/// Kills the process of a private node at random moments, while it stores messages, ops and files,
+/// expires, purges and makes backups. After each kill, its directory and its backups are compared
+/// with a [AcknowledgementLog] of all answers.
+///
+/// `-Dparley.kills` sets the number of kills. `-Dparley.seed` chooses the work and the moments, but
+/// not what the threads happen to do at them. The node's clock moves on by a day at every other
+/// start, so records expire, and the store stays small.
 @Tag("slow")
 @Order(2)
 class KillIT {
@@ -75,10 +73,10 @@ class KillIT {
 
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-  /** With so many kills, each kind of work must have been hit. */
+  /// With so many kills, each kind of work must have been hit.
   private static final int MANY_KILLS = 100;
 
-  /** What a kill has interrupted. One kill can hit several of these. */
+  /// What a kill has interrupted. One kill can hit several of these.
   private enum During {
     START,
     RECOVERY,
@@ -96,7 +94,7 @@ class KillIT {
   private final Random random = new Random(SEED);
   private final URI url = URI.create("http://127.0.0.1:" + FreePort.next());
 
-  /** The test begins at one in the night, so that no day ends by itself. */
+  /// The test begins at one in the night, so that no day ends by itself.
   private final AtomicLong aheadMs =
       new AtomicLong(3_600_000 - System.currentTimeMillis() % Hlc.DAY_MS);
 
@@ -219,13 +217,13 @@ class KillIT {
     }
   }
 
-  /** Short tasks would seldom be hit by chance, so each is the aim of one kill in ten. */
+  /// Short tasks would seldom be hit by chance, so each is the aim of one kill in ten.
   private During anyAim() {
     int choice = random.nextInt(10);
     return choice < During.values().length ? During.values()[choice] : During.LOAD;
   }
 
-  /** Lets people work for a random number of answers, and then until the aim has begun. */
+  /// Lets people work for a random number of answers, and then until the aim has begun.
   private void work(JarNode node, During aim) throws Exception {
     int answers = 1 + random.nextInt(MOST_ANSWERS);
     int untilExpiry = aim == During.EXPIRY ? answers : 1 + random.nextInt(answers);
@@ -252,7 +250,7 @@ class KillIT {
     return backups.path().resolve(".parley-unfinished").toFile().lastModified() > startedMs;
   }
 
-  /** The node finishes all that was interrupted, and serves what it must. */
+  /// The node finishes all that was interrupted, and serves what it must.
   private void runToACleanStop() throws Exception {
     try (JarNode node = start()) {
       node.awaitReady();
@@ -280,7 +278,7 @@ class KillIT {
     }
   }
 
-  /** Checks the directory and the backups of a node that has ended, and changes neither. */
+  /// Checks the directory and the backups of a node that has ended, and changes neither.
   private Contents check(String log) throws IOException {
     assertThat(log).doesNotContain("ERROR", "damaged", "no backup was made");
     DataDirectoryChecks.assertSound(data);
@@ -302,7 +300,7 @@ class KillIT {
     return now;
   }
 
-  /** All listed backups are whole, and each new one restores all that was answered before it. */
+  /// All listed backups are whole, and each new one restores all that was answered before it.
   private void checkBackups() throws IOException {
     BackupCheck checksums = new BackupCheck();
     for (Backup backup : backups.backups()) {

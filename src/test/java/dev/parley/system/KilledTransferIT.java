@@ -24,17 +24,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * {@code chat send} and {@code chat save} lose their connection three times: by itself, with the
- * node killed, and with the command killed. The property {@code parley.file.mb} sets the size.
- */
+/// `chat send` and `chat save` lose their connection three times: by itself, with the node killed,
+/// and with the command killed. The property `parley.file.mb` sets the size.
 @Tag("release")
 class KilledTransferIT {
 
   private static final int MEGABYTES = Integer.getInteger("parley.file.mb", 20);
   private static final long SIZE = MEGABYTES * 1_000_000L;
 
-  /** The pieces with one percent for HTTP, and four pieces in flight at each of three breaks. */
+  /// The pieces with one percent for HTTP, and four pieces in flight at each of three breaks.
   private static final long MOST = Pieces.sizeFor(SIZE) * 101 / 100 + 3L * 4 * Pieces.PIECE_BYTES;
 
   private static final Map<String, String> PASSPHRASE = Map.of("PARLEY_PASSPHRASE", "try");
@@ -75,7 +73,7 @@ class KilledTransferIT {
     assertThat(fetched).isBetween(SIZE, MOST);
   }
 
-  /** Returns the bytes on the wire. */
+  /// Returns the bytes on the wire.
   private long transfer(String key, String... words) throws Exception {
     proxy.takeBytes();
     proxy.breakAt(SIZE / 4, () -> {});

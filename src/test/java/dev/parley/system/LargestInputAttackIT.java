@@ -75,12 +75,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A stranger, a member and a node of the roster send the largest requests, frames and records that
- * they can, all at once, to a private node that the launcher has sized for the smallest machine, or
- * for 2 GB. They go on for as many seconds as {@code -Dparley.attack.seconds} says, until each kind
- * has got through and a group is frozen.
- */
+/// A stranger, a member and a node of the roster send the largest requests, frames and records that
+/// they can, all at once, to a private node that the launcher has sized for the smallest machine,
+/// or for 2 GB. They go on for as many seconds as `-Dparley.attack.seconds` says, until each kind
+/// has got through and a group is frozen.
 @Isolated("it keeps every core busy")
 @Tag("release")
 @NeedsLinux
@@ -92,7 +90,7 @@ class LargestInputAttackIT {
   private static final int SYNC_FRAME = 16 << 20;
   private static final int GOSSIP_FRAME = (1 << 20) - 2_048;
 
-  /** One round of an attack. */
+  /// One round of an attack.
   private interface Attack {
     void run() throws Exception;
   }
@@ -105,10 +103,10 @@ class LargestInputAttackIT {
   private final int httpsPort = FreePort.next();
   private final Multiaddr address = Multiaddr.parse("/ip4/127.0.0.1/tcp/" + FreePort.next());
 
-  /** How often each kind of input has got through. */
+  /// How often each kind of input has got through.
   private final Map<String, Integer> hits = new ConcurrentSkipListMap<>();
 
-  /** How long each text of the honest member took, with reading it. */
+  /// How long each text of the honest member took, with reading it.
   private final List<Long> honestMillis = new ArrayList<>();
 
   private volatile boolean isOver;
@@ -229,7 +227,7 @@ class LargestInputAttackIT {
     return Files.writeString(directory.resolve(label), text).toString();
   }
 
-  /** The honest member writes a text and reads it. Like any client, it repeats after a 503. */
+  /// The honest member writes a text and reads it. Like any client, it repeats after a 503.
   private void assertServes(JarNode node) throws IOException {
     String path = "/dialogs/" + honest.address() + "/messages?limit=1";
     List<Supplier<byte[]>> requests =
@@ -280,7 +278,7 @@ class LargestInputAttackIT {
     call(who, ip, everyEndpoint(user.author));
   }
 
-  /** Each request comes from three clients, of which one never reads. */
+  /// Each request comes from three clients, of which one never reads.
   private void call(String who, String ip, List<Supplier<byte[]>> requests) throws IOException {
     InetAddress from = InetAddress.getByName(ip);
     try (ManyConnections crowd = new ManyConnections(url)) {
@@ -296,7 +294,7 @@ class LargestInputAttackIT {
     }
   }
 
-  /** With the largest page or body. */
+  /// With the largest page or body.
   private List<Supplier<byte[]>> everyEndpoint(RequestSigner user) {
     List<Supplier<byte[]>> requests = new ArrayList<>();
     for (Endpoint endpoint : Endpoint.values()) {
@@ -362,7 +360,7 @@ class LargestInputAttackIT {
 
   // Frames of peers.
 
-  /** Strangers who know the network id show ops that wait for an admin's. */
+  /// Strangers who know the network id show ops that wait for an admin's.
   private void showOpsAsGuests() throws Exception {
     LargestRecords guest = new LargestRecords(SigningKey.random(), honest.node());
     List<Hash> prev =
@@ -412,7 +410,7 @@ class LargestInputAttackIT {
     }
   }
 
-  /** Ops are all new. Other records repeat, which saves the time to sign them. */
+  /// Ops are all new. Other records repeat, which saves the time to sign them.
   private Supplier<SignedRecord> recordsOf(Domain domain) {
     Supplier<SignedRecord> fresh = () -> hostileNode.of(domain, member.author.address());
     if (domain == Domain.MEMBERS) {
@@ -423,7 +421,7 @@ class LargestInputAttackIT {
     return () -> some.get(next.getAndIncrement() % some.size());
   }
 
-  /** The invitations of a node count. An earlier stamp of one of them causes a replay. */
+  /// The invitations of a node count. An earlier stamp of one of them causes a replay.
   private void floodRoster(HostileGuest node) throws Exception {
     Supplier<SignedRecord> invitations =
         () ->
@@ -436,7 +434,7 @@ class LargestInputAttackIT {
     push(node, Domain.MEMBERS, List.of(LargestRecords.encode(first, 0)));
   }
 
-  /** A busy node may give up on a push. The round goes on then. */
+  /// A busy node may give up on a push. The round goes on then.
   private void push(HostileGuest node, Domain domain, List<byte[]> records) throws Exception {
     int stored =
         on(
@@ -457,7 +455,7 @@ class LargestInputAttackIT {
         PATIENCE);
   }
 
-  /** Runs a step on the peer's loop, and waits for it. */
+  /// Runs a step on the peer's loop, and waits for it.
   private static <T> T on(HostileGuest peer, Supplier<Future<? extends T>> step) throws Exception {
     Promise<T> done = Promise.promise();
     peer.host().loop().execute(() -> step.get().onComplete(done::complete, done::fail));

@@ -39,15 +39,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The shell script in front of the jar. */
+/// The shell script in front of the jar.
 @Tag("slow")
 @Order(2)
 class LauncherIT {
 
-  /**
-   * The programs that the launcher may use, with a pattern of options that GNU, BSD and BusyBox
-   * share.
-   */
+  /// The programs that the launcher may use, with a pattern of options that GNU, BSD and BusyBox
+  /// share.
   private static final Map<String, String> PORTABLE_OPTIONS =
       Map.ofEntries(
           Map.entry("awk", "[Fv]"),
@@ -86,7 +84,7 @@ class LauncherIT {
     replaceNice("");
   }
 
-  /** Replaces {@code nice}, under which the launcher archives, by a script with this first line. */
+  /// Replaces `nice`, under which the launcher archives, by a script with this first line.
   private void replaceNice(String line) throws IOException {
     Path nice = Files.createDirectories(directory.resolve("bin")).resolve("nice");
     Files.writeString(nice, String.format(Locale.ROOT, "#!/bin/sh\n%s\nexec \"$@\"\n", line));
@@ -310,10 +308,8 @@ class LauncherIT {
     assertThat(directory.resolve("key.json")).doesNotExist();
   }
 
-  /**
-   * Runs a script, with the launcher as $0 and the directory as $1. It is piped, since this JVM's
-   * charset is not UTF-8.
-   */
+  /// Runs a script, with the launcher as $0 and the directory as $1. It is piped, since this JVM's
+  /// charset is not UTF-8.
   private int inShell(String script) throws Exception {
     ProcessBuilder shell =
         new ProcessBuilder(

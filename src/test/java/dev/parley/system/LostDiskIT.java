@@ -41,14 +41,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Three nodes behind round robin. While users write, one after the other is killed, loses its disk
- * and is replaced: no send fails, and nothing is lost that was answered as replicated.
- *
- * <p>{@code -Dparley.kills} sets the number of kills, {@code -Dparley.balancer} the program, and
- * {@code -Dparley.pause} the milliseconds between two messages of a sender. With {@code
- * -Dparley.wait=committed} the test trusts that answer instead, and should fail.
- */
+/// Three nodes behind round robin. While users write, one after the other is killed, loses its disk
+/// and is replaced: no send fails, and nothing is lost that was answered as replicated.
+///
+/// `-Dparley.kills` sets the number of kills, `-Dparley.balancer` the program, and `-Dparley.pause`
+/// the milliseconds between two messages of a sender. With `-Dparley.wait=committed` the test
+/// trusts that answer instead, and should fail.
 @Tag("slow")
 @Order(2)
 class LostDiskIT {
@@ -59,12 +57,12 @@ class LostDiskIT {
   private static final int SENDERS = 8;
   private static final long PAUSE_MS = Long.getLong("parley.pause", KILLS == 1 ? 1_000 : 250);
 
-  /** The confirmed writes before each kill, and as many after it. */
+  /// The confirmed writes before each kill, and as many after it.
   private static final int WRITES = 30;
 
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-  /** The log of one round, which has a dialog of its own. No node can change it. */
+  /// The log of one round, which has a dialog of its own. No node can change it.
   private record Round(Recipient dialog, Set<Hash> confirmed) {
 
     Round() {
@@ -117,9 +115,7 @@ class LostDiskIT {
     }
   }
 
-  /**
-   * The moment that a kill hits only by chance: the node has answered, and its peer has nothing.
-   */
+  /// The moment that a kill hits only by chance: the node has answered, and its peer has nothing.
   @Test
   void a_write_that_is_only_committed_is_lost_with_a_disk() throws Exception {
     try (JarNetwork network = new JarNetwork(vertx, directory, 2)) {
@@ -177,7 +173,7 @@ class LostDiskIT {
         waits.getIntervalHistogram().getMaxValue());
   }
 
-  /** With one kill, only its victim must be a process. The other nodes cost less in this JVM. */
+  /// With one kill, only its victim must be a process. The other nodes cost less in this JVM.
   private static void start(BalancedNetwork network, int node) throws Exception {
     if (KILLS == 1) {
       network.embed(node);
@@ -241,7 +237,7 @@ class LostDiskIT {
     assertThat(senders).filteredOn(Future::failed).map(Future::cause).as("failed sends").isEmpty();
   }
 
-  /** Waits until a node itself lists all that was confirmed in these rounds so far. */
+  /// Waits until a node itself lists all that was confirmed in these rounds so far.
   private void awaitAllOn(BalancedNetwork network, int node, List<Round> checked) throws Exception {
     ParleyClientImpl client =
         ParleyClientImpl.create(vertx, ClientOptions.of(network.url(node), user));

@@ -19,10 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A node's heap follows its live data without full collections, although the launcher allows it
- * gigabytes.
- */
+/// A node's heap follows its live data without full collections, although the launcher allows it
+/// gigabytes.
 @Tag("slow")
 @NeedsLinux
 class MemoryIT {
@@ -32,13 +30,13 @@ class MemoryIT {
   private static final int READS = 4_000;
   private static final int STREAMS = 500;
 
-  /** The young generation depends on the number of cores. */
+  /// The young generation depends on the number of cores.
   private static final String MACHINE = "-XX:MaxRAM=8g -XX:ActiveProcessorCount=2";
 
-  /** About four times the live data. */
+  /// About four times the live data.
   private static final double MAX_HEAP_MIB = 130;
 
-  /** With its default options, G1 commits more. */
+  /// With its default options, G1 commits more.
   private static final double MAX_COMMITTED_MIB = 2 * MAX_HEAP_MIB;
 
   @TempDir private Path directory;
@@ -61,7 +59,7 @@ class MemoryIT {
     }
   }
 
-  /** Prints the node's memory after each round. */
+  /// Prints the node's memory after each round.
   private static void runLoad(JarNode node) throws Exception {
     LoadRun load =
         Benchmarks.load(LoadPlan.Mode.READS, WriteConcern.ACCEPTED, CONNECTIONS, node.url(), node);

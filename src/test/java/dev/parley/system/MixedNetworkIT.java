@@ -38,10 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Nodes among peers in Go, Rust and JavaScript, some of which die, freeze and connect twice, while
- * users write short and long texts. For so many seconds as {@code -Dparley.mixed.seconds} says.
- */
+/// Nodes among peers in Go, Rust and JavaScript, some of which die, freeze and connect twice, while
+/// users write short and long texts. For so many seconds as `-Dparley.mixed.seconds` says.
 @Tag("release")
 class MixedNetworkIT {
 
@@ -65,7 +63,7 @@ class MixedNetworkIT {
   private final Map<String, Long> totals = new HashMap<>();
   private JsonObject mostSilent = JsonObject.of("silent_ms", 0);
 
-  /** A node that comes back with its key, its data and its port. */
+  /// A node that comes back with its key, its data and its port.
   private static final class Place {
     private final Path data;
     private final String address;
@@ -124,7 +122,7 @@ class MixedNetworkIT {
         .isLessThanOrEqualTo(SILENCE_MILLIS);
   }
 
-  /** The nodes form a chain; each peer knows a node and two other peers. */
+  /// The nodes form a chain; each peer knows a node and two other peers.
   private void startAll() throws Exception {
     for (int i = 0; i < EACH; i++) {
       places.add(new Place(directory.resolve("node" + i)));
@@ -196,7 +194,7 @@ class MixedNetworkIT {
     }
   }
 
-  /** After 40 seconds: by then the nodes have noticed it. */
+  /// After 40 seconds: by then the nodes have noticed it.
   private void thaw() throws Exception {
     for (ForeignPeer peer : frozen) {
       peer.freeze(false);
@@ -218,7 +216,7 @@ class MixedNetworkIT {
     peers.add(join(peer.language(), random.nextInt(EACH)));
   }
 
-  /** Looks at the mesh links of all nodes. */
+  /// Looks at the mesh links of all nodes.
   private void watch() throws Exception {
     for (Place place : places) {
       HttpRequest request =
@@ -241,7 +239,7 @@ class MixedNetworkIT {
     }
   }
 
-  /** Adds the counters of a node, which start at zero when it starts again. */
+  /// Adds the counters of a node, which start at zero when it starts again.
   private void add(Place place) {
     if (place.network != null) {
       JsonObject gossip = place.network.getJsonObject("gossip");

@@ -37,12 +37,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes, and people who write on any of them. */
+/// Three nodes, and people who write on any of them.
 @Order(1)
 @Tag("slow")
 class NetworkIT {
 
-  /** Far more than it takes, for machines that are busy with other things. */
+  /// Far more than it takes, for machines that are busy with other things.
   private static final Duration SOON = Duration.ofSeconds(90);
 
   private static final Set<Integer> LAST = Set.of(2);
@@ -213,7 +213,7 @@ class NetworkIT {
     return client;
   }
 
-  /** Writes about so many messages to a node, all of them committed. */
+  /// Writes about so many messages to a node, all of them committed.
   private ContinuousWriter write(int node, int count) throws Exception {
     CountDownLatch enough = new CountDownLatch(count);
     ContinuousWriter writing = new ContinuousWriter(vertx, WriteConcern.COMMITTED, 200, enough);
@@ -238,7 +238,7 @@ class NetworkIT {
     await().atMost(SOON).pollInterval(Duration.ofMillis(500)).until(condition);
   }
 
-  /** While they run, then byte for byte. */
+  /// While they run, then byte for byte.
   private void assertSameExports() throws Exception {
     network.converged();
     network.terminateAll();

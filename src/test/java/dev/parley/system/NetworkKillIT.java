@@ -24,10 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Random nodes die while all are written to: nothing that was committed is lost anywhere. {@code
- * -Dparley.kills} sets the number of kills.
- */
+/// Random nodes die while all are written to: nothing that was committed is lost anywhere.
+/// `-Dparley.kills` sets the number of kills.
 @Order(2)
 @Tag("smoke")
 class NetworkKillIT {

@@ -24,11 +24,9 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/**
- * Root may read and write everything, so a test that runs as root misses what fails for everybody
- * else. If the build runs as root, this repeats the tests of the launcher and the commands as the
- * user "nobody".
- */
+/// Root may read and write everything, so a test that runs as root misses what fails for everybody
+/// else. If the build runs as root, this repeats the tests of the launcher and the commands as the
+/// user "nobody".
 @Tag("release")
 @Order(1)
 class OrdinaryUserIT {
@@ -84,7 +82,7 @@ class OrdinaryUserIT {
     }
   }
 
-  /** Runs the tests, prints their classes and the failures, and exits with 1 if any has failed. */
+  /// Runs the tests, prints their classes and the failures, and exits with 1 if any has failed.
   static final class Runner {
 
     private Runner() {}

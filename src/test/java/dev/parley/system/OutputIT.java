@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A command whose output is lost has failed: it says so, and ends. */
+/// A command whose output is lost has failed: it says so, and ends.
 @Tag("slow")
 @Order(2)
 class OutputIT {

@@ -30,9 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The program with a Java runtime of its own, as the archive, the package and the image have it.
- */
+/// The program with a Java runtime of its own, as the archive, the package and the image have it.
 @NeedsLinux
 @Tag("release")
 class OwnRuntimeIT {

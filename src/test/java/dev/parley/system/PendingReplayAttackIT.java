@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node starts with the wish to replay a group whose pictures are larger than its heap. */
+/// A node starts with the wish to replay a group whose pictures are larger than its heap.
 @Tag("slow")
 class PendingReplayAttackIT {
 

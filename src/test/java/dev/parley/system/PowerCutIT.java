@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a node or a command has reported as saved survives a power cut on a real ext4. */
+/// What a node or a command has reported as saved survives a power cut on a real ext4.
 @Tag("release")
 class PowerCutIT {
 
@@ -103,7 +103,7 @@ class PowerCutIT {
     System.out.println(CUTS_UNDER_LOAD + " cuts, and " + writer.count() + " committed messages");
   }
 
-  /** By default, pieces are fsynced shortly after their acknowledgement. */
+  /// By default, pieces are fsynced shortly after their acknowledgement.
   @ParameterizedTest
   @CsvSource({"interval, 2000", "always, 0"})
   void a_sent_file_survives(String durability, long delayMs) throws Exception {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A club founds a network, lets people in by links, and throws one out, all with commands. */
+/// A club founds a network, lets people in by links, and throws one out, all with commands.
 @Tag("slow")
 class PrivateNetworkCommandsIT {
 
@@ -50,7 +50,7 @@ class PrivateNetworkCommandsIT {
     return run("", Stream.of("chat", "--node", url, "--key", key(user)), words);
   }
 
-  /** Without --node, so the link has to name the node's real address. */
+  /// Without --node, so the link has to name the node's real address.
   private Result join(String user, String link) {
     return run(
         link.replace(PUBLIC_URL, url),
@@ -65,7 +65,7 @@ class PrivateNetworkCommandsIT {
     return directory.resolve(user + ".json").toString();
   }
 
-  /** Publishes a name without any check, as a modified client would. */
+  /// Publishes a name without any check, as a modified client would.
   private void claimName(SigningKey key, String name) {
     ParleyClientImpl client = ParleyClientImpl.blocking(ClientOptions.of(URI.create(url), key));
     Bytes old = await(client.identity(key.address())).orElseThrow().blob();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A private network of real processes, made with the commands that the documentation gives. */
+/// A private network of real processes, made with the commands that the documentation gives.
 @Tag("slow")
 class PrivateNetworkIT {
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's tour of replication works as it is printed, except for its ports. */
+/// The README's tour of replication works as it is printed, except for its ports.
 @Tag("slow")
 class ReadmeReplicationIT {
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A thundering herd: all clients resume their streams at once after their node was killed. */
+/// A thundering herd: all clients resume their streams at once after their node was killed.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class ReturningStreamsAttackIT {

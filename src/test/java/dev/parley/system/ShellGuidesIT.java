@@ -25,10 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The commands of the guides work as they are printed, except for ports and placeholders. Those for
- * the Debian package are run by the scripts in {@code src/test/deployment/debian}.
- */
+/// The commands of the guides work as they are printed, except for ports and placeholders. Those
+/// for the Debian package are run by the scripts in `src/test/deployment/debian`.
 @Tag("release")
 @NeedsLinux
 class ShellGuidesIT {
@@ -291,7 +289,7 @@ class ShellGuidesIT {
     shell.assertAllBlocksRanBut("bot.cursor");
   }
 
-  /** Starts a node, which the following commands use. */
+  /// Starts a node, which the following commands use.
   private InteractiveProcess startNode(String flags) throws IOException {
     InteractiveProcess node =
         shell.start("parley node --http 127.0.0.1:" + FreePort.next() + " " + flags);
@@ -299,14 +297,14 @@ class ShellGuidesIT {
     return node;
   }
 
-  /** Stores a new record at a node, and returns the node's URL. */
+  /// Stores a new record at a node, and returns the node's URL.
   private String writeAt(InteractiveProcess node) throws Exception {
     String url = urlOf(node);
     shell.run("parley key new --light; parley chat group create Crew --node " + url);
     return url;
   }
 
-  /** Retries commands. Each attempt starts JVMs, so a busy machine manages few in a minute. */
+  /// Retries commands. Each attempt starts JVMs, so a busy machine manages few in a minute.
   private void eventually(String commands) {
     await()
         .atMost(Wait.LONG)

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Native libraries need a directory with room, from which programs may be executed. */
+/// Native libraries need a directory with room, from which programs may be executed.
 @Tag("slow")
 @Order(2)
 class TemporaryDirectoryIT {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two people chat in real terminals, each through a node of their own. */
+/// Two people chat in real terminals, each through a node of their own.
 @Tag("slow")
 class TerminalChatIT {
 

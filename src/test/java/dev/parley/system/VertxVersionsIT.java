@@ -37,10 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Runs the programs of {@code src/test/embedding/vertx-versions} with the jars that Maven chooses
- * under the BOM of the oldest and the newest supported Vert.x.
- */
+/// Runs the programs of `src/test/embedding/vertx-versions` with the jars that Maven chooses under
+/// the BOM of the oldest and the newest supported Vert.x.
 @Tag("slow")
 class VertxVersionsIT {
 
@@ -50,7 +48,7 @@ class VertxVersionsIT {
   private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
   private static final int SENDS = 20;
 
-  /** Settings as Java code, which keep the README's node away from the default ports. */
+  /// Settings as Java code, which keep the README's node away from the default ports.
   private static final String FREE_PORTS =
       "JsonObject.of(\"http\", JsonObject.of(\"port\", 0), \"p2p\", JsonObject.of(\"listen\", new io.vertx.core.json.JsonArray()))";
 
@@ -183,7 +181,7 @@ class VertxVersionsIT {
     }
   }
 
-  /** Covers the code that no program here runs, such as TLS and HTTP/2. */
+  /// Covers the code that no program here runs, such as TLS and HTTP/2.
   @Test
   void the_oldest_version_has_every_method_and_field_that_the_library_uses() throws IOException {
     assertThat(Linkage.missing(directory.resolve(OLDEST))).isEmpty();
@@ -214,7 +212,7 @@ class VertxVersionsIT {
     }
   }
 
-  /** Sends messages concurrently, so that the node could batch them. */
+  /// Sends messages concurrently, so that the node could batch them.
   private static void send(URI node, Address to) {
     Vertx vertx = Vertx.vertx();
     try {
@@ -231,7 +229,7 @@ class VertxVersionsIT {
     }
   }
 
-  /** Returns the names of the spans from the root of each trace to its request to the writer. */
+  /// Returns the names of the spans from the root of each trace to its request to the writer.
   private static List<List<String>> pathsToWriter(InteractiveProcess program) {
     Map<String, JsonObject> spans =
         program.lines().stream()

@@ -52,11 +52,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A private network of twenty nodes with the default settings, on slow and lossy links. While it
- * grows, the test prints how long a message takes to the last node, and what it costs each node.
- * Then the network is partitioned under writes, and a third of the nodes are killed.
- */
+/// A private network of twenty nodes with the default settings, on slow and lossy links. While it
+/// grows, the test prints how long a message takes to the last node, and what it costs each node.
+/// Then the network is partitioned under writes, and a third of the nodes are killed.
 @Tag("release")
 @NeedsLinux
 class WideAreaNetworkIT {
@@ -65,10 +63,10 @@ class WideAreaNetworkIT {
   private static final int NODES = 20;
   private static final int MESSAGES_PER_SECOND = 2;
 
-  /** Long enough for every connection across the partition to time out. */
+  /// Long enough for every connection across the partition to time out.
   private static final int PARTITION_SECONDS = 120;
 
-  /** A message that has not reached all nodes yet. */
+  /// A message that has not reached all nodes yet.
   private record InFlight(long sentNanos, AtomicInteger missingNodes) {}
 
   @TempDir private Path directory;
@@ -174,7 +172,7 @@ class WideAreaNetworkIT {
     return ParleyClientImpl.create(vertx, ClientOptions.of(urlOf(host), key));
   }
 
-  /** Opens the reader's event stream at a node, which reconnects by itself after a restart. */
+  /// Opens the reader's event stream at a node, which reconnects by itself after a restart.
   private void listenAt(int host) {
     ParleyClient client = client(host, reader);
     // A node that has just joined may not know the reader yet.
@@ -230,14 +228,14 @@ class WideAreaNetworkIT {
     return sum;
   }
 
-  /** Writes, and waits until the reader has got every message at every node. */
+  /// Writes, and waits until the reader has got every message at every node.
   private void deliver(int seconds) {
     inFlight.clear();
     await(Future.all(write(seconds)));
     await().untilAsserted(() -> assertThat(inFlight).isEmpty());
   }
 
-  /** Sends texts of 256 bytes to the running nodes in turn, and returns without waiting. */
+  /// Sends texts of 256 bytes to the running nodes in turn, and returns without waiting.
   private List<Future<?>> write(int seconds) {
     List<ParleyClientImpl> running =
         IntStream.range(0, nodes.size())
@@ -262,7 +260,7 @@ class WideAreaNetworkIT {
     return sends;
   }
 
-  /** The killed nodes restart during the partition, and include the one that all have joined. */
+  /// The killed nodes restart during the partition, and include the one that all have joined.
   private void partitionAndKill() throws Exception {
     network.partition(everyNth(2));
     List<Future<?>> beforeKill = write(PARTITION_SECONDS / 2);
@@ -285,7 +283,7 @@ class WideAreaNetworkIT {
     return IntStream.range(0, NODES).filter(host -> host % n == 0).boxed().toList();
   }
 
-  /** Sync logs the first of these phrases when it bans a peer, and gossip the second. */
+  /// Sync logs the first of these phrases when it bans a peer, and gossip the second.
   private static void assertNoBanBy(JarNode node) throws IOException {
     assertThat(node.log()).doesNotContain(" is banned for ", " is disconnected for ");
   }

@@ -2,15 +2,13 @@ package dev.parley.base.async;
 
 import io.vertx.core.Vertx;
 
-/**
- * A re-armable one-shot timer, so that nothing is scheduled while there is no work. A task that
- * leaves work behind arms it again. Not thread-safe.
- */
+/// A re-armable one-shot timer, so that nothing is scheduled while there is no work. A task that
+/// leaves work behind arms it again. Not thread-safe.
 public final class Alarm {
 
   public interface Timers {
 
-    /** Schedules a task after a delay, and returns an action that cancels it. */
+    /// Schedules a task after a delay, and returns an action that cancels it.
     Runnable schedule(long delayMs, Runnable task);
   }
 
@@ -27,7 +25,7 @@ public final class Alarm {
     this.task = task;
   }
 
-  /** Creates an alarm that fires on the context that arms it, unless its verticle is undeployed. */
+  /// Creates an alarm that fires on the context that arms it, unless its verticle is undeployed.
   public static Alarm of(Vertx vertx, Runnable task) {
     return new Alarm(
         (delayMs, ring) -> {
@@ -37,10 +35,8 @@ public final class Alarm {
         task);
   }
 
-  /**
-   * Ensures that the task runs within this delay. Unlike a debounce, repeated calls do not postpone
-   * it.
-   */
+  /// Ensures that the task runs within this delay. Unlike a debounce, repeated calls do not
+  /// postpone it.
   public void within(long delayMs) {
     if (delayMs < setToMs && !isClosed) {
       cancel.run();
@@ -55,7 +51,7 @@ public final class Alarm {
     task.run();
   }
 
-  /** Cancels the alarm permanently. */
+  /// Cancels the alarm permanently.
   public void close() {
     isClosed = true;
     cancel.run();

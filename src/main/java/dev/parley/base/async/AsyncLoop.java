@@ -10,23 +10,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs asynchronous steps one after the other, until one fails or throws. Unlike a chain of
- * composed futures, a loop keeps no finished step in memory, and the stack does not grow with its
- * length.
- */
+/// Runs asynchronous steps one after the other, until one fails or throws. Unlike a chain of
+/// composed futures, a loop keeps no finished step in memory, and the stack does not grow with its
+/// length.
 public final class AsyncLoop {
 
   private AsyncLoop() {}
 
-  /** Repeats a step while its result is true. */
+  /// Repeats a step while its result is true.
   public static Future<Void> repeat(Supplier<Future<Boolean>> step) {
     Promise<Void> done = Promise.promise();
     repeat(step, done);
     return done.future();
   }
 
-  /** Runs a step as long as a condition holds. */
+  /// Runs a step as long as a condition holds.
   public static Future<Void> whileTrue(BooleanSupplier condition, Supplier<Future<?>> step) {
     return repeat(
         () -> condition.getAsBoolean() ? step.get().map(true) : Future.succeededFuture(false));
@@ -37,7 +35,7 @@ public final class AsyncLoop {
     return whileTrue(rest::hasNext, () -> step.apply(rest.next()));
   }
 
-  /** Runs a step for each item sequentially, and collects the results in order. */
+  /// Runs a step for each item sequentially, and collects the results in order.
   public static <T, R extends @Nullable Object> Future<List<R>> map(
       Iterable<T> items, Function<T, Future<R>> step) {
     List<R> results = new ArrayList<>();

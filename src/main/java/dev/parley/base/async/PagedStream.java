@@ -11,10 +11,8 @@ import java.util.Queue;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Streams the items of a paginated list. The next page is requested only when the previous one has
- * been delivered and there is demand. Thread-safe; handlers run one at a time, outside the lock.
- */
+/// Streams the items of a paginated list. The next page is requested only when the previous one has
+/// been delivered and there is demand. Thread-safe; handlers run one at a time, outside the lock.
 public final class PagedStream<P, T> implements ReadStream<T> {
 
   private final Function<@Nullable String, Future<P>> fetchPage;
@@ -33,12 +31,10 @@ public final class PagedStream<P, T> implements ReadStream<T> {
   private boolean isDraining;
   private boolean isTerminated;
 
-  /**
-   * Creates a stream that starts when it gets a handler.
-   *
-   * @param cursor the cursor of the first page
-   * @param nextCursor returns null for the last page
-   */
+  /// Creates a stream that starts when it gets a handler.
+  ///
+  /// @param cursor the cursor of the first page
+  /// @param nextCursor returns null for the last page
   public PagedStream(
       @Nullable String cursor,
       Function<@Nullable String, Future<P>> fetchPage,
@@ -83,7 +79,7 @@ public final class PagedStream<P, T> implements ReadStream<T> {
     return update(() -> demand += Math.min(amount, Long.MAX_VALUE - demand));
   }
 
-  /** Changes the state, then drains in a loop so that synchronous pages do not grow the stack. */
+  /// Changes the state, then drains in a loop so that synchronous pages do not grow the stack.
   private ReadStream<T> update(Runnable change) {
     synchronized (this) {
       change.run();
@@ -98,7 +94,7 @@ public final class PagedStream<P, T> implements ReadStream<T> {
     return this;
   }
 
-  /** Returns the drain loop's next action, or ends the loop if there is none. */
+  /// Returns the drain loop's next action, or ends the loop if there is none.
   private synchronized @Nullable Runnable nextStep() {
     Runnable step = null;
     if (handler != null && !isTerminated && !isFetching) {
@@ -109,10 +105,8 @@ public final class PagedStream<P, T> implements ReadStream<T> {
     return step;
   }
 
-  /**
-   * Returns the call of the end or exception handler. The outcome is retained until that handler is
-   * set, even after the last item.
-   */
+  /// Returns the call of the end or exception handler. The outcome is retained until that handler
+  /// is set, even after the last item.
   private @Nullable Runnable terminalStep() {
     Runnable step = failure == null ? bind(endHandler, null) : bind(exceptionHandler, failure);
     isTerminated = step != null;

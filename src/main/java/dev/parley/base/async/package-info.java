@@ -1,6 +1,4 @@
-/**
- * Asynchronous control flow on Vert.x: loops over futures, paginated streams and on-demand timers.
- */
+/// Asynchronous control flow on Vert.x: loops over futures, paginated streams and on-demand timers.
 @NullMarked
 package dev.parley.base.async;
 

@@ -8,16 +8,12 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
-/**
- * Describes an exception for an operator. The messages of Java are often just the name of a file,
- * or missing.
- */
+/// Describes an exception for an operator. The messages of Java are often just the name of a file,
+/// or missing.
 public final class FailureText {
 
-  /**
-   * The minimum suggested heap, which fits the 256 MiB that scrypt needs to unlock a key file, with
-   * any garbage collector.
-   */
+  /// The minimum suggested heap, which fits the 256 MiB that scrypt needs to unlock a key file,
+  /// with any garbage collector.
   private static final long SUGGESTED_HEAP_MIB = 512;
 
   private FailureText() {}
@@ -52,7 +48,7 @@ public final class FailureText {
     };
   }
 
-  /** Suggests twice the current heap, and at least what the unlocking of a key file needs. */
+  /// Suggests twice the current heap, and at least what the unlocking of a key file needs.
   public static String heapTooSmall() {
     long heapMib = Runtime.getRuntime().maxMemory() >> 20;
     long suggested = Math.max(SUGGESTED_HEAP_MIB, 2 * heapMib);

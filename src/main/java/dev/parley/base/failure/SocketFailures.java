@@ -8,19 +8,17 @@ import java.net.NoRouteToHostException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Classifies and describes the failures of sockets by their type and error number. The system's
- * messages are in the machine's language.
- */
+/// Classifies and describes the failures of sockets by their type and error number. The system's
+/// messages are in the machine's language.
 public final class SocketFailures {
 
-  /** Matches the system call and the error number, which Netty's native transports prepend. */
+  /// Matches the system call and the error number, which Netty's native transports prepend.
   private static final Pattern NATIVE_ERROR =
       Pattern.compile("\\w+\\(\\.\\.\\) failed with error\\((-?\\d+)\\): ");
 
   private SocketFailures() {}
 
-  /** Whether the failure, or one of its causes, is a refused connection. */
+  /// Whether the failure, or one of its causes, is a refused connection.
   public static boolean isRefused(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (isRefusal(cause)) {
@@ -41,10 +39,8 @@ public final class SocketFailures {
     return !error.find() || Integer.parseInt(error.group(1)) == Errors.ERROR_ECONNREFUSED_NEGATIVE;
   }
 
-  /**
-   * Describes a refusal, a timeout or a missing route in English, and any other failure with its
-   * own message.
-   */
+  /// Describes a refusal, a timeout or a missing route in English, and any other failure with its
+  /// own message.
   public static String describe(Throwable failure) {
     if (isRefusal(failure)) {
       return "connection refused";

@@ -1,4 +1,4 @@
-/** Describes exceptions in words that an operator understands. */
+/// Describes exceptions in words that an operator understands.
 @NullMarked
 package dev.parley.base.failure;
 

@@ -21,10 +21,8 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Wraps a Vert.x context, and exposes the internals that Netty code needs to run on its event loop.
- * The public API of Vert.x has neither the loop, nor the transport, nor the name resolver.
- */
+/// Wraps a Vert.x context, and exposes the internals that Netty code needs to run on its event
+/// loop. The public API of Vert.x has neither the loop, nor the transport, nor the name resolver.
 public final class NettyContext {
 
   private final ContextInternal context;
@@ -37,7 +35,7 @@ public final class NettyContext {
     return new NettyContext((ContextInternal) context);
   }
 
-  /** The context of the calling event-loop verticle, or a new event-loop context. */
+  /// The context of the calling event-loop verticle, or a new event-loop context.
   public static NettyContext ofVerticleOrNew(Vertx vertx) {
     VertxInternal owner = (VertxInternal) vertx;
     ContextInternal current = owner.getContext();
@@ -47,9 +45,7 @@ public final class NettyContext {
     return new NettyContext(owner.createEventLoopContext());
   }
 
-  /**
-   * The context of the server that received a request. All requests of a server share one context.
-   */
+  /// The context of the server that received a request. All requests of a server share one context.
   public static NettyContext of(HttpServerRequest request) {
     return new NettyContext(((HttpServerRequestInternal) request).context().unwrap());
   }
@@ -58,7 +54,7 @@ public final class NettyContext {
     return context;
   }
 
-  /** Whether the caller runs in the thread of this context, and not in a blocking task. */
+  /// Whether the caller runs in the thread of this context, and not in a blocking task.
   public boolean inThread() {
     return context.inThread();
   }
@@ -71,40 +67,38 @@ public final class NettyContext {
     return Vertx.currentContext() == context;
   }
 
-  /**
-   * A promise whose handlers run on this context, which reports their exceptions. Vert.x discards
-   * those of a plain {@link Promise#promise()}.
-   */
+  /// A promise whose handlers run on this context, which reports their exceptions. Vert.x discards
+  /// those of a plain [Promise#promise()].
   public <T> Promise<T> promise() {
     return context.promise();
   }
 
-  /** Runs a task in a later turn of the event loop. */
+  /// Runs a task in a later turn of the event loop.
   public void runOnContext(Handler<Void> task) {
     context.runOnContext(task);
   }
 
-  /** Runs a task on the event loop: at once if the caller is on it. */
+  /// Runs a task on the event loop: at once if the caller is on it.
   public void execute(Runnable task) {
     context.execute(task);
   }
 
-  /** Runs a task in the calling thread as the current context, and reports its exception. */
+  /// Runs a task in the calling thread as the current context, and reports its exception.
   public void dispatch(Runnable task) {
     context.dispatch(task);
   }
 
-  /** Calls a handler in the calling thread as the current context, and reports its exception. */
+  /// Calls a handler in the calling thread as the current context, and reports its exception.
   public <T> void dispatch(@Nullable T event, Handler<T> handler) {
     context.dispatch(event, handler);
   }
 
-  /** Passes a failure to the context's exception handler, which logs it by default. */
+  /// Passes a failure to the context's exception handler, which logs it by default.
   public void reportException(Throwable failure) {
     context.reportException(failure);
   }
 
-  /** Runs a blocking task on a worker, in parallel with others. */
+  /// Runs a blocking task on a worker, in parallel with others.
   public <T> Future<T> executeBlocking(Callable<T> task) {
     return context.executeBlocking(task, false);
   }
@@ -120,7 +114,7 @@ public final class NettyContext {
     return promise.future();
   }
 
-  /** Returns the channel factory that matches the event loop: NIO, or a native transport. */
+  /// Returns the channel factory that matches the event loop: NIO, or a native transport.
   public Transport transport() {
     return context.owner().transport();
   }
@@ -133,11 +127,9 @@ public final class NettyContext {
     return transport() instanceof NioTransport;
   }
 
-  /**
-   * Closes a resource when the context's verticle is undeployed, or its Vert.x is closed.
-   *
-   * @param closed completes when the resource is closed, for whatever reason
-   */
+  /// Closes a resource when the context's verticle is undeployed, or its Vert.x is closed.
+  ///
+  /// @param closed completes when the resource is closed, for whatever reason
   public void closeWithContext(Supplier<Future<Void>> close, Future<?> closed) {
     CloseFuture owner = context.closeFuture();
     Closeable hook = done -> runOnContext(_ -> close.get().onComplete(done));

@@ -9,17 +9,15 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.stream.IntStream;
 
-/**
- * A server cannot listen on its address. Java reports all causes with one type and with a message
- * in the machine's language, so the cause is found by binding test sockets.
- */
+/// A server cannot listen on its address. Java reports all causes with one type and with a message
+/// in the machine's language, so the cause is found by binding test sockets.
 public final class PortUnavailableException extends BindException {
 
   private static final long serialVersionUID = 1;
 
   private static final int FIRST_UNPRIVILEGED_PORT = 1024;
 
-  /** How many privileged ports are tried, since some may be in use. */
+  /// How many privileged ports are tried, since some may be in use.
   private static final int PORTS_TO_TRY = 8;
 
   public enum Reason {
@@ -27,7 +25,7 @@ public final class PortUnavailableException extends BindException {
     FOREIGN_ADDRESS("this machine does not have this address"),
     PRIVILEGED("this user may not open that port"),
     IN_USE("the port is in use"),
-    /** The test sockets found nothing wrong, so the message is that of the original failure. */
+    /// The test sockets found nothing wrong, so the message is that of the original failure.
     OTHER("");
 
     private final String text;
@@ -49,12 +47,12 @@ public final class PortUnavailableException extends BindException {
     this.reason = reason;
   }
 
-  /** Diagnoses a failed bind. Blocks while it resolves a host name, but not for an IP address. */
+  /// Diagnoses a failed bind. Blocks while it resolves a host name, but not for an IP address.
   public static PortUnavailableException diagnose(String host, int port, Throwable failure) {
     return new PortUnavailableException(host, port, probe(host, port), failure);
   }
 
-  /** Diagnoses a failed bind on a worker thread, and fails with the result. */
+  /// Diagnoses a failed bind on a worker thread, and fails with the result.
   public static <T> Future<T> diagnose(Vertx vertx, String host, int port, Throwable failure) {
     return vertx
         .executeBlocking(() -> diagnose(host, port, failure), false)
@@ -78,14 +76,14 @@ public final class PortUnavailableException extends BindException {
         : Reason.IN_USE;
   }
 
-  /** Tries the following ports, because Linux can permit all ports from a configured one on. */
+  /// Tries the following ports, because Linux can permit all ports from a configured one on.
   private static boolean canBindPrivilegedPortAbove(InetAddress address, int port) {
     return IntStream.range(port + 1, FIRST_UNPRIVILEGED_PORT)
         .limit(PORTS_TO_TRY)
         .anyMatch(other -> canBind(address, other));
   }
 
-  /** The socket never listens, so it accepts no client and blocks no other probe. */
+  /// The socket never listens, so it accepts no client and blocks no other probe.
   private static boolean canBind(InetAddress address, int port) {
     try (Socket socket = new Socket()) {
       socket.setReuseAddress(true);

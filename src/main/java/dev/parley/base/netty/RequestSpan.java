@@ -12,11 +12,9 @@ import io.vertx.core.tracing.TracingPolicy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The span of an HTTP request in the application's tracer, which the public API of Vert.x does not
- * expose. The span that Vert.x would make is named only by the method, and records the URL, which
- * contains user addresses. This one has the route template instead.
- */
+/// The span of an HTTP request in the application's tracer, which the public API of Vert.x does not
+/// expose. The span that Vert.x would make is named only by the method, and records the URL, which
+/// contains user addresses. This one has the route template instead.
 public final class RequestSpan {
 
   private static final TagExtractor<List<Tag>> TAGS = new ListedTags();
@@ -31,18 +29,16 @@ public final class RequestSpan {
     this.span = span;
   }
 
-  /** Whether the application has configured a tracer. */
+  /// Whether the application has configured a tracer.
   public static boolean isEnabled(Vertx vertx) {
     return ((VertxInternal) vertx).tracer() != null;
   }
 
-  /**
-   * Starts a span, which is the parent of the event bus messages that are sent in its context.
-   *
-   * @param route the route template; null if no route matches the request
-   * @param isMounted whether the server is the application's, which has begun the trace or not
-   * @return null if the request is not traced
-   */
+  /// Starts a span, which is the parent of the event bus messages that are sent in its context.
+  ///
+  /// @param route the route template; null if no route matches the request
+  /// @param isMounted whether the server is the application's, which has begun the trace or not
+  /// @return null if the request is not traced
   public static @Nullable RequestSpan start(
       HttpServerRequest request, @Nullable String route, boolean isMounted) {
     ContextInternal context = ((HttpServerRequestInternal) request).context();
@@ -66,19 +62,17 @@ public final class RequestSpan {
     return span == null ? null : new RequestSpan(context, tracer, span);
   }
 
-  /**
-   * Runs a step in the span's context, even if another request has completed what it waited for.
-   */
+  /// Runs a step in the span's context, even if another request has completed what it waited for.
   public void run(Runnable step) {
     context.dispatch(step);
   }
 
-  /** Ends the span of a request that got a response. */
+  /// Ends the span of a request that got a response.
   public void end(int status) {
     end(List.of(new Tag("http.response.status_code", Integer.toString(status))));
   }
 
-  /** Ends the span of a request that got no response. */
+  /// Ends the span of a request that got no response.
   public void abandon() {
     end(List.of());
   }

@@ -8,18 +8,14 @@ import java.net.SocketAddress;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSocketFactory;
 
-/**
- * Makes an {@code HttpsURLConnection} connect to the address that {@link Routes} chooses. The
- * connection asks for an unconnected socket, and adds TLS for the URL's host name afterwards.
- */
+/// Makes an `HttpsURLConnection` connect to the address that [Routes] chooses. The connection asks
+/// for an unconnected socket, and adds TLS for the URL's host name afterwards.
 public final class RoutedSocketFactory extends SSLSocketFactory {
 
   private final SSLSocketFactory tls;
   private final Consumer<Socket> onCreate;
 
-  /**
-   * @param onCreate gets each plain socket, by which another thread can abort a request
-   */
+  /// @param onCreate gets each plain socket, by which another thread can abort a request
   public RoutedSocketFactory(SSLSocketFactory tls, Consumer<Socket> onCreate) {
     this.tls = tls;
     this.onCreate = onCreate;

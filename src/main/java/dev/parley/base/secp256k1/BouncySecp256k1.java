@@ -18,7 +18,7 @@ import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.util.BigIntegers;
 import org.jspecify.annotations.Nullable;
 
-/** The BouncyCastle implementation: slower than the native one, but portable. */
+/// The BouncyCastle implementation: slower than the native one, but portable.
 public final class BouncySecp256k1 implements Secp256k1 {
 
   private static final int NUMBER_LENGTH = 32;
@@ -32,9 +32,7 @@ public final class BouncySecp256k1 implements Secp256k1 {
     this("BouncyCastle");
   }
 
-  /**
-   * @param name the name in logs, which may include why this implementation was chosen
-   */
+  /// @param name the name in logs, which may include why this implementation was chosen
   BouncySecp256k1(String name) {
     this.name = name;
     X9ECParameters parameters = CustomNamedCurves.getByName("secp256k1");
@@ -64,7 +62,7 @@ public final class BouncySecp256k1 implements Secp256k1 {
     return key.isInfinity() ? null : encode(key);
   }
 
-  /** The curve's point with r as x and the given parity of y. */
+  /// The curve's point with r as x and the given parity of y.
   private @Nullable ECPoint point(byte[] signature, int parity) {
     byte[] compressed = new byte[1 + NUMBER_LENGTH];
     compressed[0] = (byte) (2 | parity);
@@ -81,7 +79,7 @@ public final class BouncySecp256k1 implements Secp256k1 {
     return Arrays.copyOf(signRecoverable(hash, privateKey), SIGNATURE_LENGTH);
   }
 
-  /** Computes the recovery id while signing: finding it by trial would add three times the cost. */
+  /// Computes the recovery id while signing: finding it by trial would add three times the cost.
   @Override
   public byte[] signRecoverable(byte[] hash, byte[] privateKey) {
     requireHash(hash);
@@ -106,7 +104,7 @@ public final class BouncySecp256k1 implements Secp256k1 {
     return signature;
   }
 
-  /** Remembers the last computed point, which is the nonce point of the signature. */
+  /// Remembers the last computed point, which is the nonce point of the signature.
   private static final class NonceMultiplier extends FixedPointCombMultiplier {
 
     @LateInit private ECPoint point;

@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the native or the portable implementation, once per process. */
+/// Chooses the native or the portable implementation, once per process.
 final class FastestSecp256k1 {
 
-  /** The expected signature and public key of the self-test, from the portable implementation. */
+  /// The expected signature and public key of the self-test, from the portable implementation.
   private static final String SIGNED =
       "9d0bad576719d32ae76bedb34c774866673cbde3f4e12951555c9408e6ce774b"
           + "2876e7102f204f6bfee26c967c3926ce702cf97d4b010062e193f763190f677600";
@@ -33,7 +33,7 @@ final class FastestSecp256k1 {
     }
   }
 
-  /** A self-test: a library that loads may still compute wrong results. */
+  /// A self-test: a library that loads may still compute wrong results.
   private static void check(Secp256k1 fast) {
     byte[] hash = new byte[Secp256k1.HASH_LENGTH];
     byte[] key = new byte[Secp256k1.PRIVATE_KEY_LENGTH];

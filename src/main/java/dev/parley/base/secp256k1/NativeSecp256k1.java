@@ -4,12 +4,12 @@ import fr.acinq.secp256k1.Secp256k1Exception;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** libsecp256k1 over JNI. */
+/// libsecp256k1 over JNI.
 public final class NativeSecp256k1 implements Secp256k1 {
 
   private final fr.acinq.secp256k1.Secp256k1 library;
 
-  /** Loads the library; throws an exception or a linkage error if it is not available. */
+  /// Loads the library; throws an exception or a linkage error if it is not available.
   public NativeSecp256k1() {
     library = fr.acinq.secp256k1.Secp256k1.get();
   }

@@ -38,7 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley api}: signs a request or the record that it creates, and prints the response. */
+/// `parley api`: signs a request or the record that it creates, and prints the response.
 public final class ApiCommand extends Command implements Callable<Integer> {
 
   private static final int MAX_BODY_BYTES = 16 << 20;
@@ -191,7 +191,7 @@ public final class ApiCommand extends Command implements Callable<Integer> {
         OpsBody.read(alone, chat, unsigned.author(), unsigned.origin()).ops().getFirst());
   }
 
-  /** Returns a signing string, and prints it if {@code --signing-string} is given. */
+  /// Returns a signing string, and prints it if `--signing-string` is given.
   private byte[] traced(byte[] text) {
     if (printsSigningString.get()) {
       err().println(new String(text, UTF_8));

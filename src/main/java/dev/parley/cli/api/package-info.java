@@ -1,4 +1,4 @@
-/** {@code parley api}, which signs and sends any request of the HTTP API. */
+/// `parley api`, which signs and sends any request of the HTTP API.
 @NullMarked
 package dev.parley.cli.api;
 

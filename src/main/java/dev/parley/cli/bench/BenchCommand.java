@@ -2,7 +2,7 @@ package dev.parley.cli.bench;
 
 import dev.parley.cli.shell.Command;
 
-/** {@code parley bench}: the parent of the benchmark commands. */
+/// `parley bench`: the parent of the benchmark commands.
 public final class BenchCommand extends Command {
 
   public BenchCommand() {

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley bench http}: signed load on a node over HTTP. */
+/// `parley bench http`: signed load on a node over HTTP.
 final class BenchHttpCommand extends Command implements Callable<Integer> {
 
   private final Argument<@Nullable URI> url =
@@ -188,7 +188,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /** The default of --prefill: a new node has no messages, so reads would get empty pages. */
+  /// The default of --prefill: a new node has no messages, so reads would get empty pages.
   private int messagesToRead() {
     return spawn.get() && (mode.get() == Mode.READS || mode.get() == Mode.MIXED)
         ? LoadPlan.PAGE * Math.min(chats.get(), 20_000)

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The options that all benchmarks share: their duration, and the process that they measure. */
+/// The options that all benchmarks share: their duration, and the process that they measure.
 public final class BenchOptions {
 
   private final Command command;
@@ -72,7 +72,7 @@ public final class BenchOptions {
     return jvm.get() == null ? "" : jvm.get();
   }
 
-  /** Adds the values of {@code --set} to the environment of the spawned node. */
+  /// Adds the values of `--set` to the environment of the spawned node.
   public void addSettings(Map<String, String> environment) {
     for (String setting : settings.get()) {
       if (!setting.startsWith("PARLEY_") || setting.indexOf('=') < 0) {

@@ -1,4 +1,4 @@
-/** The {@code parley bench} commands, which measure a node's throughput and latency. */
+/// The `parley bench` commands, which measure a node's throughput and latency.
 @NullMarked
 package dev.parley.cli.bench;
 

@@ -10,18 +10,16 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Locale;
 
-/**
- * A request body, buffered in memory so that a bot's files never reach the disk unencrypted.
- * Confined to the event loop until it is complete.
- */
+/// A request body, buffered in memory so that a bot's files never reach the disk unencrypted.
+/// Confined to the event loop until it is complete.
 final class Body {
 
-  /** The size limit of a request body without files. */
+  /// The size limit of a request body without files.
   static final int MAX_TEXT_BYTES = 1_000_000;
 
   static final int MAX_FILE_BYTES = 20_000_000;
 
-  /** The total size limit of all request bodies that are buffered at one time. */
+  /// The total size limit of all request bodies that are buffered at one time.
   static final int MAX_HELD_BYTES = 32_000_000;
 
   record File(String name, Buffer content) {}
@@ -33,10 +31,8 @@ final class Body {
   private final Promise<Body> complete = Promise.promise();
   private int bytes;
 
-  /**
-   * @param room the shared budget of buffered bytes
-   * @param caller the caller's key in that budget
-   */
+  /// @param room the shared budget of buffered bytes
+  /// @param caller the caller's key in that budget
   Body(HttpServerRequest request, Budget room, String caller) {
     this.caller = caller;
     this.request = request;
@@ -107,7 +103,7 @@ final class Body {
     return Utf8.decode(content.getBytes(), 0, content.length(), "body");
   }
 
-  /** Returns this body's bytes to the shared memory budget. */
+  /// Returns this body's bytes to the shared memory budget.
   void release() {
     room.release(caller, bytes);
     bytes = 0;

@@ -39,7 +39,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley bot}: a gateway that holds a bot's key, and encrypts for programs that cannot. */
+/// `parley bot`: a gateway that holds a bot's key, and encrypts for programs that cannot.
 public final class BotCommand extends Command implements Callable<Void> {
 
   private static final int PASSPHRASE_BYTES = 24;
@@ -105,7 +105,7 @@ public final class BotCommand extends Command implements Callable<Void> {
         .orElseThrow(() -> new MalformedException("must be HOST:PORT, such as 127.0.0.1:8081"));
   }
 
-  /** The gateway's stored state, which the subcommands also use. It needs no node. */
+  /// The gateway's stored state, which the subcommands also use. It needs no node.
   record Stored(Document root, TelegramIds numbers, Secrets secrets, SecretsPrinter printer) {}
 
   Stored stored() {
@@ -117,10 +117,8 @@ public final class BotCommand extends Command implements Callable<Void> {
         root, numbers, secrets, new SecretsPrinter(out(), json.get(), root, numbers, secrets));
   }
 
-  /**
-   * Returns the bot's key file. There is no default, so that a person's key is never marked as a
-   * bot by mistake.
-   */
+  /// Returns the bot's key file. There is no default, so that a person's key is never marked as a
+  /// bot by mistake.
   private Path keyPath() {
     if (key.get() == null) {
       throw wrongUsage("Missing required option: '--key=FILE'");
@@ -128,7 +126,7 @@ public final class BotCommand extends Command implements Callable<Void> {
     return key.get();
   }
 
-  /** Returns the passphrase file, unless the passphrase comes from the environment or a prompt. */
+  /// Returns the passphrase file, unless the passphrase comes from the environment or a prompt.
   private @Nullable Path passphrasePath() {
     if (passphraseFile.get() != null
         || terminal().environment(Account.PASSPHRASE_VARIABLE).isPresent()) {
@@ -138,10 +136,8 @@ public final class BotCommand extends Command implements Callable<Void> {
     return Files.exists(beside) || Files.notExists(keyPath()) ? beside : null;
   }
 
-  /**
-   * Whether a gateway has made its files. Opening them earlier would create them, and if root does
-   * that, a service can never read them.
-   */
+  /// Whether a gateway has made its files. Opening them earlier would create them, and if root does
+  /// that, a service can never read them.
   boolean hasStarted() {
     return !Files.notExists(besideKey(".lock"));
   }
@@ -188,10 +184,8 @@ public final class BotCommand extends Command implements Callable<Void> {
     OwnKeys.create(keyFile.storage().keys(), SharedRandom.INSTANCE);
   }
 
-  /**
-   * Takes a file lock, since two gateways would both send the queued messages. Closing the channel
-   * releases it.
-   */
+  /// Takes a file lock, since two gateways would both send the queued messages. Closing the channel
+  /// releases it.
   private FileChannel lock() throws IOException {
     FileChannel file =
         FileChannel.open(besideKey(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -217,7 +211,7 @@ public final class BotCommand extends Command implements Callable<Void> {
     }
   }
 
-  /** Runs the gateway until an exception ends it. */
+  /// Runs the gateway until an exception ends it.
   private void serve(BlockingClient client, Stored stored) throws InterruptedException {
     ChatClientImpl chat = client.chat();
     InstantSource clock = InstantSource.system();

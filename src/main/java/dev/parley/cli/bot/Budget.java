@@ -3,13 +3,11 @@ package dev.parley.cli.bot;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * A resource limit shared by all callers. Each webhook may use a quarter of it, so that none can
- * starve the others. Confined to the event loop.
- */
+/// A resource limit shared by all callers. Each webhook may use a quarter of it, so that none can
+/// starve the others. Confined to the event loop.
 final class Budget {
 
-  /** The key of callers with the API token. Other callers are keyed by their webhook secret. */
+  /// The key of callers with the API token. Other callers are keyed by their webhook secret.
   static final String TOKEN = "";
 
   private final int total;

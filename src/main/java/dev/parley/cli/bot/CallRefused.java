@@ -9,10 +9,8 @@ import dev.parley.client.files.FileException;
 import dev.parley.client.http.Retries;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The rejection of a gateway request. Its message is returned to the caller, and contains no
- * secrets.
- */
+/// The rejection of a gateway request. Its message is returned to the caller, and contains no
+/// secrets.
 final class CallRefused extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -28,7 +26,7 @@ final class CallRefused extends RuntimeException {
     return new CallRefused(400, reason);
   }
 
-  /** Maps a failure to a rejection, unless it is an internal error of the gateway. */
+  /// Maps a failure to a rejection, unless it is an internal error of the gateway.
   static @Nullable CallRefused of(Throwable failure) {
     return switch (failure) {
       case CallRefused refusal -> refusal;

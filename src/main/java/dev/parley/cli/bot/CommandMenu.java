@@ -12,23 +12,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * The bot's commands, which the web client reads from its identity. Thread-safe; the methods block.
- */
+/// The bot's commands, which the web client reads from its identity. Thread-safe; the methods
+/// block.
 final class CommandMenu {
 
   private static final int MAX_COMMANDS = 100;
   private static final int MAX_DESCRIPTION_CHARS = 256;
 
-  /** The room in an identity, beside its key and its name. */
+  /// The room in an identity, beside its key and its name.
   private static final int MAX_BYTES = 6_000;
 
   private static final Pattern NAME = Pattern.compile("\\w{1,32}");
 
-  /**
-   * The lists of the menu by Telegram's scopes. Other scopes are for fewer people than can read an
-   * identity.
-   */
+  /// The lists of the menu by Telegram's scopes. Other scopes are for fewer people than can read an
+  /// identity.
   private static final Map<String, String> LISTS =
       Map.of(
           "", "all", "default", "all", "all_private_chats", "dialogs", "all_group_chats", "groups");
@@ -47,7 +44,7 @@ final class CommandMenu {
     return listOf(given).map(published.json()::getJsonArray).orElseGet(JsonArray::new);
   }
 
-  /** Replaces a list, or deletes it if there are no commands. */
+  /// Replaces a list, or deletes it if there are no commands.
   synchronized boolean set(Parameters given) {
     List<JsonObject> commands =
         given.array("commands").stream().map(CommandMenu::commandOf).toList();
@@ -73,7 +70,7 @@ final class CommandMenu {
     return true;
   }
 
-  /** Returns the list that a call concerns; empty for a language, or a scope that is ignored. */
+  /// Returns the list that a call concerns; empty for a language, or a scope that is ignored.
   private static Optional<String> listOf(Parameters given) {
     return Optional.ofNullable(LISTS.get(given.object("scope").text("type")))
         .filter(_ -> given.text("language_code").isEmpty());

@@ -6,7 +6,7 @@ import dev.parley.protocol.Bytes;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 
-/** One value of the gateway in the bot's encrypted storage. The methods block. */
+/// One value of the gateway in the bot's encrypted storage. The methods block.
 record Document(ChatStorageImpl storage, DeviceStore store) {
 
   static Document rootIn(ChatStorageImpl storage) {
@@ -17,12 +17,12 @@ record Document(ChatStorageImpl storage, DeviceStore store) {
     return new Document(storage, store.child(name.toString()));
   }
 
-  /** Reads the value as text; empty if it is unset. */
+  /// Reads the value as text; empty if it is unset.
   String text() {
     return new String(store.read().view(), StandardCharsets.UTF_8);
   }
 
-  /** Reads the value as an integer; 0 if it is unset. */
+  /// Reads the value as an integer; 0 if it is unset.
   int number() {
     String text = text();
     return text.isEmpty() ? 0 : Integer.parseInt(text);
@@ -45,7 +45,7 @@ record Document(ChatStorageImpl storage, DeviceStore store) {
     store.update(_ -> Bytes.EMPTY);
   }
 
-  /** Runs work on any documents in one transaction. The work must not take a lock. */
+  /// Runs work on any documents in one transaction. The work must not take a lock.
   void atomically(Runnable work) {
     storage.write(() -> {
       work.run();

@@ -26,32 +26,26 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The HTTP server of the bot gateway. It authenticates the secret in the path before reading a
- * body, and offloads blocking work to other threads. Paths contain secrets, and are never logged.
- */
+/// The HTTP server of the bot gateway. It authenticates the secret in the path before reading a
+/// body, and offloads blocking work to other threads. Paths contain secrets, and are never logged.
 final class Gateway extends VerticleBase {
 
   static final String GUIDE =
       "The page /docs/build/gateway of your node says what the gateway has.";
 
-  /** The limit on concurrent authenticated requests, each of which occupies a thread. */
+  /// The limit on concurrent authenticated requests, each of which occupies a thread.
   static final int MAX_REQUESTS = 128;
 
-  /**
-   * The connection limit, applied separately to authenticated and unauthenticated ones. A new
-   * connection evicts the oldest.
-   */
+  /// The connection limit, applied separately to authenticated and unauthenticated ones. A new
+  /// connection evicts the oldest.
   static final int MAX_CONNECTIONS = 256;
 
   private static final int MAX_LINE_BYTES = 64 * 1024;
   private static final int IDLE_SECONDS = TelegramApi.MAX_POLL_SECONDS + 40;
   private static final int RETRY_SECONDS = 5;
 
-  /**
-   * How long a rejected request's body is drained, since clients read the response only after
-   * sending all of it.
-   */
+  /// How long a rejected request's body is drained, since clients read the response only after
+  /// sending all of it.
   private static final long LINGER_MS = 10_000;
 
   private static final String HOOKS = "/hooks/";
@@ -148,10 +142,8 @@ final class Gateway extends VerticleBase {
     };
   }
 
-  /**
-   * Detects requests made by a web page (CSRF). Browsers report the site "none" if the user has
-   * typed the URL.
-   */
+  /// Detects requests made by a web page (CSRF). Browsers report the site "none" if the user has
+  /// typed the URL.
   private static boolean isFromWebPage(HttpServerRequest request) {
     String site = request.getHeader("Sec-Fetch-Site");
     return request.headers().contains(HttpHeaders.ORIGIN) || site != null && !site.equals("none");
@@ -219,11 +211,9 @@ final class Gateway extends VerticleBase {
     return queue.add(Job.message(group.recipient(), text, 0));
   }
 
-  /**
-   * Reads a request's body, and runs its handler.
-   *
-   * @param check authenticates the request, both before and after the body is read
-   */
+  /// Reads a request's body, and runs its handler.
+  ///
+  /// @param check authenticates the request, both before and after the body is read
   private <T> Future<T> serve(RoutingContext context, String caller, Runnable check, Work<T> work) {
     HttpConnection connection = context.request().connection();
     Body body = new Body(context.request(), bodyBytes, caller);

@@ -14,17 +14,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the body of a webhook: Slack or Mattermost JSON, or plain text. */
+/// Parses the body of a webhook: Slack or Mattermost JSON, or plain text.
 final class IncomingWebhook {
 
   private static final String FORM_FIELD = "payload=";
   private static final Pattern JSON_START = Pattern.compile("\\s*+\\{\\s*+[\"}]");
 
-  /** Slack's {@code <url|words>}, {@code <!channel>} and {@code <@user>}. */
+  /// Slack's `<url|words>`, `<!channel>` and `<@user>`.
   private static final Pattern SLACK_LINK =
       Pattern.compile("<((?:https?://|mailto:|[!@#])[^<>|\\s]++)(?:\\|([^<>]*+))?>");
 
-  /** Mattermost's {@code [words](url)}. */
+  /// Mattermost's `[words](url)`.
   private static final Pattern MARKDOWN_LINK =
       Pattern.compile("\\[([^\\[\\]\n]*+)]\\((https?://[^\\s()\\[]++)\\)");
 
@@ -32,10 +32,8 @@ final class IncomingWebhook {
 
   private IncomingWebhook() {}
 
-  /**
-   * Parses a body. Unless it is declared as JSON, its format is sniffed, since curl labels any body
-   * as a form by default.
-   */
+  /// Parses a body. Unless it is declared as JSON, its format is sniffed, since curl labels any
+  /// body as a form by default.
   static Text textOf(String body, boolean isCalledJson) {
     Text text;
     if (body.startsWith(FORM_FIELD)) {
@@ -52,7 +50,7 @@ final class IncomingWebhook {
     return text;
   }
 
-  /** Extracts a form's payload field, which scripts often fail to URL-encode. */
+  /// Extracts a form's payload field, which scripts often fail to URL-encode.
   private static @Nullable String payloadOf(String form) {
     String raw = form.substring(FORM_FIELD.length());
     return raw.startsWith("{") ? raw : Parameters.parseForm(form).get("payload");
@@ -96,10 +94,8 @@ final class IncomingWebhook {
     }
   }
 
-  /**
-   * Extracts the text and links of any Slack block element. Buttons without a link have no function
-   * here.
-   */
+  /// Extracts the text and links of any Slack block element. Buttons without a link have no
+  /// function here.
   private void addElement(JsonObject element) {
     Object type = element.getValue("type");
     if ("rich_text_section".equals(type)
@@ -137,7 +133,7 @@ final class IncomingWebhook {
     add(words.isEmpty() || words.contains("*") || words.contains("\n") ? words : '*' + words + '*');
   }
 
-  /** Extracts a Slack text, which is either a string or a text object. */
+  /// Extracts a Slack text, which is either a string or a text object.
   private static String wordsOf(@Nullable Object text) {
     if (text instanceof JsonObject object) {
       return wordsOf(object.getValue("text"));
@@ -151,10 +147,8 @@ final class IncomingWebhook {
         : List.of();
   }
 
-  /**
-   * Converts the links and entities of Slack and Mattermost. Their style markers already match
-   * Parley's.
-   */
+  /// Converts the links and entities of Slack and Mattermost. Their style markers already match
+  /// Parley's.
   private static String convert(String text) {
     String linked =
         MARKDOWN_LINK

@@ -4,13 +4,11 @@ import dev.parley.client.Recipient;
 import dev.parley.client.content.Poll;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An outgoing message or change that the gateway has accepted.
- *
- * @param text the text of a message or an edit, the emoji of a reaction, or the question of a poll.
- *     An edit without words changes only the keyboard.
- * @param target the number of the message that the job replies to or changes; 0 for none
- */
+/// An outgoing message or change that the gateway has accepted.
+///
+/// @param text the text of a message or an edit, the emoji of a reaction, or the question of a
+///   poll. An edit without words changes only the keyboard.
+/// @param target the number of the message that the job replies to or changes; 0 for none
 record Job(
     Kind kind,
     Recipient chat,

@@ -17,12 +17,10 @@ import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * A body of type {@code multipart/form-data}. It is decoded in one piece, since Netty's decoder
- * appends a CR to a value if a chunk ends inside the line break before a boundary.
- *
- * @param files by the names of their fields
- */
+/// A body of type `multipart/form-data`. It is decoded in one piece, since Netty's decoder appends
+/// a CR to a value if a chunk ends inside the line break before a boundary.
+///
+/// @param files by the names of their fields
 record MultipartForm(Map<String, String> fields, Map<String, Body.File> files) {
 
   static MultipartForm parse(String contentType, Buffer body) {

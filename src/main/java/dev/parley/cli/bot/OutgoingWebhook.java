@@ -34,27 +34,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Posts the {@link Updates} to the URL of {@code setWebhook}, one at a time and in order. An update
- * is retried until it is acknowledged or has expired, unless the program refuses it or keeps
- * failing on it. The URL is a secret, and is never logged. Thread-safe; the methods block.
- */
+/// Posts the [Updates] to the URL of `setWebhook`, one at a time and in order. An update is retried
+/// until it is acknowledged or has expired, unless the program refuses it or keeps failing on it.
+/// The URL is a secret, and is never logged. Thread-safe; the methods block.
 final class OutgoingWebhook {
 
   private static final Logger LOG = LoggerFactory.getLogger(OutgoingWebhook.class);
 
   private static final Backoff BACKOFF = new Backoff(500, 60_000);
 
-  /**
-   * How often the program may respond to one update with 500. Libraries do that when a handler
-   * throws, and one such update must not block all others. Polling would not repeat it at all.
-   */
+  /// How often the program may respond to one update with 500. Libraries do that when a handler
+  /// throws, and one such update must not block all others. Polling would not repeat it at all.
   private static final int MAX_HANDLER_FAILURES = 7;
 
-  /**
-   * The statuses that refuse an update for its content, which any member can choose. A retry would
-   * fail again, and only delay the other updates.
-   */
+  /// The statuses that refuse an update for its content, which any member can choose. A retry would
+  /// fail again, and only delay the other updates.
   private static final Set<Integer> CONTENT_REFUSALS = Set.of(400, 406, 413, 422);
 
   private static final long TIMEOUT_MS = 60_000;
@@ -62,7 +56,7 @@ final class OutgoingWebhook {
   private static final int MAX_URL_CHARS = 2_048;
   private static final Pattern SECRET_TOKEN = Pattern.compile("[\\w-]{0,256}");
 
-  /** Runs a call of the Bot API with which the program has responded to an update. */
+  /// Runs a call of the Bot API with which the program has responded to an update.
   interface Caller {
     void call(String method, Parameters given, String token) throws InterruptedException;
   }
@@ -80,7 +74,7 @@ final class OutgoingWebhook {
   private @Nullable LastError lastError;
   private int failures;
 
-  /** How often the program has failed on the first update. Confined to the delivering thread. */
+  /// How often the program has failed on the first update. Confined to the delivering thread.
   private int handlerFailures;
 
   OutgoingWebhook(
@@ -96,7 +90,7 @@ final class OutgoingWebhook {
     return !secrets.outgoingWebhook().isEmpty();
   }
 
-  /** Sets the webhook, or deletes it if the call has no URL. */
+  /// Sets the webhook, or deletes it if the call has no URL.
   boolean set(Parameters given, String token) {
     String url = given.text("url");
     JsonObject settings = new JsonObject();
@@ -129,7 +123,7 @@ final class OutgoingWebhook {
     notifyAll();
   }
 
-  /** Builds a WebhookInfo object. */
+  /// Builds a WebhookInfo object.
   synchronized JsonObject info() {
     JsonObject settings = secrets.outgoingWebhook();
     JsonObject info =
@@ -166,10 +160,8 @@ final class OutgoingWebhook {
     throw CallRefused.badRequest("bad webhook: the URL must begin with https:// and a host");
   }
 
-  /**
-   * Resolves the host. The request goes to exactly this address, so DNS cannot change it after the
-   * check.
-   */
+  /// Resolves the host. The request goes to exactly this address, so DNS cannot change it after the
+  /// check.
   private static InetAddress addressOf(URI url) {
     try {
       InetAddress address = Routes.resolve(url.getHost());
@@ -183,7 +175,7 @@ final class OutgoingWebhook {
     }
   }
 
-  /** Excludes link-local addresses, at which clouds serve a machine's credentials. */
+  /// Excludes link-local addresses, at which clouds serve a machine's credentials.
   private static boolean isPrivate(InetAddress address) {
     return switch (Reach.of(address)) {
       case SAME_MACHINE, SAME_NETWORK -> !address.isLinkLocalAddress();
@@ -191,7 +183,7 @@ final class OutgoingWebhook {
     };
   }
 
-  /** Delivers updates until the thread is interrupted. */
+  /// Delivers updates until the thread is interrupted.
   void run(Caller caller) throws InterruptedException {
     HttpClient http = vertx.createHttpClient();
     try {
@@ -277,7 +269,7 @@ final class OutgoingWebhook {
                 .onFailure(_ -> open.reset()));
   }
 
-  /** Reads a response. It discards the rest of a long body, which cannot be a call. */
+  /// Reads a response. It discards the rest of a long body, which cannot be a call.
   private static Future<Response> read(HttpClientResponse response) {
     Buffer body = Buffer.buffer();
     response.handler(chunk ->
@@ -288,7 +280,7 @@ final class OutgoingWebhook {
         .map(_ -> new Response(response.statusCode(), response.statusMessage(), type, body));
   }
 
-  /** The program cannot learn the result of such a call, so a failure is logged. */
+  /// The program cannot learn the result of such a call, so a failure is logged.
   private void runCallIn(Response response, Caller caller) throws InterruptedException {
     try {
       Parameters given = Parameters.ofResponse(response.contentType, response.body);
@@ -314,7 +306,7 @@ final class OutgoingWebhook {
     failures = 0;
   }
 
-  /** Waits before the next attempt, or until the webhook is set again. */
+  /// Waits before the next attempt, or until the webhook is set again.
   private synchronized void backOff(String reason) throws InterruptedException {
     if (failures == 0) {
       LOG.warn("Delivery to the webhook is delayed: {}", reason);

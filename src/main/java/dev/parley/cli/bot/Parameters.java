@@ -18,15 +18,13 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The parameters of a call of Telegram's API. Libraries send them in the query, as a form or as
- * JSON, and any value may come as a string.
- */
+/// The parameters of a call of Telegram's API. Libraries send them in the query, as a form or as
+/// JSON, and any value may come as a string.
 final class Parameters {
 
   private static final int MAX_FIELDS = 256;
 
-  /** Limits the JSON tokens, since parsed JSON needs many times the memory of its text. */
+  /// Limits the JSON tokens, since parsed JSON needs many times the memory of its text.
   private static final int MAX_TOKENS = 20_000;
 
   private static final JsonFactory JSON =
@@ -60,9 +58,7 @@ final class Parameters {
     return new Parameters(values, Map.of());
   }
 
-  /**
-   * Parses the response of an outgoing webhook, which may be a call. Any other has no parameters.
-   */
+  /// Parses the response of an outgoing webhook, which may be a call. Any other has no parameters.
   static Parameters ofResponse(String contentType, Buffer body) {
     JsonObject values = new JsonObject();
     String type = contentType.toLowerCase(Locale.ROOT);
@@ -89,10 +85,7 @@ final class Parameters {
     return fields;
   }
 
-  /**
-   * Parses a JSON body. Accepts {@code null}, which Go libraries send for a call without
-   * parameters.
-   */
+  /// Parses a JSON body. Accepts `null`, which Go libraries send for a call without parameters.
   static JsonObject parseObject(String json) {
     Object parsed = parse(json, "the body");
     if (parsed != null && !(parsed instanceof JsonObject)) {
@@ -109,7 +102,7 @@ final class Parameters {
     }
   }
 
-  /** Returns a parameter as text; empty if it is absent. */
+  /// Returns a parameter as text; empty if it is absent.
   String text(String name) {
     Object value = values.getValue(name);
     if (value instanceof JsonObject || value instanceof JsonArray) {
@@ -138,7 +131,7 @@ final class Parameters {
     return text(name).equalsIgnoreCase("true") || text(name).equals("1");
   }
 
-  /** Returns a nested object parameter; empty if it is absent. */
+  /// Returns a nested object parameter; empty if it is absent.
   Parameters object(String name) {
     return objectOf(name, nested(name));
   }
@@ -150,17 +143,15 @@ final class Parameters {
     return new Parameters(value == null ? new JsonObject() : (JsonObject) value, Map.of());
   }
 
-  /**
-   * Returns a list parameter as strings, using {@code field} of elements that are objects; empty if
-   * it is absent.
-   */
+  /// Returns a list parameter as strings, using `field` of elements that are objects; empty if it
+  /// is absent.
   List<String> strings(String name, String field) {
     return array(name).stream()
         .map(one -> one instanceof String text ? text : objectOf(name, one).required(field))
         .toList();
   }
 
-  /** Returns a list parameter; empty if it is absent. */
+  /// Returns a list parameter; empty if it is absent.
   JsonArray array(String name) {
     Object value = nested(name);
     if (value != null && !(value instanceof JsonArray)) {
@@ -169,7 +160,7 @@ final class Parameters {
     return value == null ? new JsonArray() : (JsonArray) value;
   }
 
-  /** Returns the names of the parameters that are neither null nor false. */
+  /// Returns the names of the parameters that are neither null nor false.
   List<String> names() {
     return values.fieldNames().stream()
         .filter(
@@ -185,14 +176,14 @@ final class Parameters {
     return value;
   }
 
-  /** The file that was sent in this field, or that the field names. */
+  /// The file that was sent in this field, or that the field names.
   Optional<Body.File> file(String name) {
     String value = text(name);
     return Optional.ofNullable(
         files.get(value.startsWith(ATTACHED) ? value.substring(ATTACHED.length()) : name));
   }
 
-  /** A text with the styles of {@code parse_mode}. */
+  /// A text with the styles of `parse_mode`.
   Text styled(String name) {
     String words = text(name);
     return switch (text("parse_mode").toLowerCase(Locale.ROOT)) {

@@ -8,18 +8,16 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * The press of a callback button, as its author claims it.
- *
- * @param time the signed time
- * @param target the id of the message with the button
- */
+/// The press of a callback button, as its author claims it.
+///
+/// @param time the signed time
+/// @param target the id of the message with the button
 record Press(Address author, Instant time, Hash target, String data) {
 
   static final int TYPE = 24;
   static final int ANSWER_TYPE = 25;
 
-  /** Parses the decrypted content of a record; empty if it is malformed. */
+  /// Parses the decrypted content of a record; empty if it is malformed.
   static Optional<Press> of(Message record, JsonObject content) {
     return content.getValue("target") instanceof String target
             && target.matches("[0-9a-f]{64}")

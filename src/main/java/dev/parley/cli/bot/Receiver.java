@@ -32,16 +32,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Consumes the bot's event stream: turns incoming messages into {@link Updates}, and tracks the
- * bot's groups. Blocking, and confined to one thread.
- */
+/// Consumes the bot's event stream: turns incoming messages into [Updates], and tracks the bot's
+/// groups. Blocking, and confined to one thread.
 final class Receiver {
 
-  /**
-   * How often the cursor is saved. Handling events is idempotent, so a replay after a restart is
-   * harmless.
-   */
+  /// How often the cursor is saved. Handling events is idempotent, so a replay after a restart is
+  /// harmless.
   private static final Duration SAVE_EVERY = Duration.ofSeconds(10);
 
   private static final Duration CHECK_EVERY = Duration.ofSeconds(10);
@@ -56,21 +52,17 @@ final class Receiver {
   private final Document saved;
   private final InstantSource clock;
 
-  /** The cursor of the latest event, which further events may share. */
+  /// The cursor of the latest event, which further events may share.
   private @Nullable String cursor;
 
   private Instant savedAt = Instant.EPOCH;
   private boolean isInterrupted;
 
-  /**
-   * Whether the stream has skipped events. It is persistent, since the cursor moves on meanwhile.
-   */
+  /// Whether the stream has skipped events. It is persistent, since the cursor moves on meanwhile.
   private final Document hasGap;
 
-  /**
-   * The groups whose titles may have changed. They are checked in batches, since resolving a group
-   * for each op would let a member stall the bot.
-   */
+  /// The groups whose titles may have changed. They are checked in batches, since resolving a group
+  /// for each op would let a member stall the bot.
   private final Set<Hash> changed = new LinkedHashSet<>();
 
   private Instant checkedAt = Instant.EPOCH;
@@ -91,10 +83,8 @@ final class Receiver {
     return cursor;
   }
 
-  /**
-   * Handles an event, retrying while the disk is full. Returns whether the bot's groups may have
-   * changed.
-   */
+  /// Handles an event, retrying while the disk is full. Returns whether the bot's groups may have
+  /// changed.
   boolean handle(ChatEvent event) throws InterruptedException {
     while (true) {
       try {
@@ -146,7 +136,7 @@ final class Receiver {
         .tryRun(message.chat().chat(client.address()), message.id(), () -> queue(message));
   }
 
-  /** Queues a message as an update. Messages from bots are ignored, to prevent reply loops. */
+  /// Queues a message as an update. Messages from bots are ignored, to prevent reply loops.
   private void queue(ChatMessage message) {
     Content content = message.content();
     boolean isUpdate =
@@ -171,9 +161,7 @@ final class Receiver {
         .ifPresent(press -> updates.add(chat, record.key(), press));
   }
 
-  /**
-   * Queues the presses that the stream has skipped. The client fetches only stored messages again.
-   */
+  /// Queues the presses that the stream has skipped. The client fetches only stored messages again.
   private void fetchMissedPresses(List<Recipient> chats) {
     long sinceMs = clock.instant().minus(Updates.LIFETIME).toEpochMilli();
     boolean isComplete = true;
@@ -220,7 +208,7 @@ final class Receiver {
     return false;
   }
 
-  /** Checks the changed groups if a check is due, and returns whether one ran. */
+  /// Checks the changed groups if a check is due, and returns whether one ran.
   private boolean checkChanged() {
     if (changed.isEmpty()
         || Duration.between(checkedAt, clock.instant()).abs().compareTo(CHECK_EVERY) < 0) {

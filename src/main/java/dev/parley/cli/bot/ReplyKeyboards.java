@@ -13,11 +13,9 @@ import dev.parley.protocol.Hash;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Keeps a delete from bringing an earlier reply keyboard back. Clients show that of the bot's
- * newest remaining text, whereas Telegram's bots often remove a keyboard with a text that they
- * delete at once. The methods block.
- */
+/// Keeps a delete from bringing an earlier reply keyboard back. Clients show that of the bot's
+/// newest remaining text, whereas Telegram's bots often remove a keyboard with a text that they
+/// delete at once. The methods block.
 final class ReplyKeyboards {
 
   static final Keyboard REMOVAL = new Keyboard(Keyboard.Kind.REPLY, List.of());
@@ -30,10 +28,8 @@ final class ReplyKeyboards {
     this.client = client;
   }
 
-  /**
-   * If the keyboard of a text is in force, edits the previous keyboard into a removal, which hides
-   * all earlier ones. Idempotent.
-   */
+  /// If the keyboard of a text is in force, edits the previous keyboard into a removal, which hides
+  /// all earlier ones. Idempotent.
   void beforeDelete(Recipient chat, Hash id) {
     if (await(client.knownRecord(chat, id)).filter(ReplyKeyboards::hasOwnKeyboard).isEmpty()) {
       return;
@@ -49,7 +45,7 @@ final class ReplyKeyboards {
     }
   }
 
-  /** Returns the bot's last two texts that set or remove a reply keyboard, newest first. */
+  /// Returns the bot's last two texts that set or remove a reply keyboard, newest first.
   private List<ChatMessage> newestTwo(Recipient chat) {
     List<ChatMessage> found = new ArrayList<>();
     String cursor = null;

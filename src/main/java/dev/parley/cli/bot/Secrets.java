@@ -13,22 +13,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * The token of the API, and the bot's groups with their webhooks. Nothing is cached, so a secret
- * that another process replaces stops working at once. The methods block.
- */
+/// The token of the API, and the bot's groups with their webhooks. Nothing is cached, so a secret
+/// that another process replaces stops working at once. The methods block.
 final class Secrets {
 
-  /** Limits the groups that get a webhook, since any member can add the bot to groups. */
+  /// Limits the groups that get a webhook, since any member can add the bot to groups.
   static final int MAX_GROUPS = 1_000;
 
   private static final int SECRET_BYTES = 16;
 
-  /**
-   * A group that the bot is or was in. Its webhook works again if the bot comes back.
-   *
-   * @param title not escaped
-   */
+  /// A group that the bot is or was in. Its webhook works again if the bot comes back.
+  ///
+  /// @param title not escaped
   record Group(Hash chat, String title, String hook, boolean isMember) {
 
     Recipient recipient() {
@@ -59,10 +55,8 @@ final class Secrets {
     return token.text();
   }
 
-  /**
-   * Generates a new API token. Telegram libraries expect the bot's number before the colon. It also
-   * deletes the outgoing webhook, by which a thief of the old token could go on reading.
-   */
+  /// Generates a new API token. Telegram libraries expect the bot's number before the colon. It
+  /// also deletes the outgoing webhook, by which a thief of the old token could go on reading.
   void replaceToken() {
     token.atomically(() -> {
       token.set(botNumber + ":" + newSecret());
@@ -70,12 +64,12 @@ final class Secrets {
     });
   }
 
-  /** Returns the settings of the {@link OutgoingWebhook}; empty if there is none. */
+  /// Returns the settings of the [OutgoingWebhook]; empty if there is none.
   JsonObject outgoingWebhook() {
     return outgoingWebhook.json();
   }
 
-  /** Stores those settings, unless the token of the call that sets them was replaced meanwhile. */
+  /// Stores those settings, unless the token of the call that sets them was replaced meanwhile.
   void setOutgoingWebhook(JsonObject settings, String callersToken) {
     token.atomically(() -> {
       if (isToken(callersToken)) {
@@ -88,7 +82,7 @@ final class Secrets {
     return areEqual(token(), given);
   }
 
-  /** Returns the bot's current groups, in the order in which it joined them. */
+  /// Returns the bot's current groups, in the order in which it joined them.
   List<Group> joined() {
     return all().values().stream().filter(Group::isMember).toList();
   }
@@ -107,7 +101,7 @@ final class Secrets {
             chat, (id, old) -> new Group(id, old.title, newSecret(), old.isMember)));
   }
 
-  /** Records that the bot's operator has explicitly chosen a chat, by a link or an option. */
+  /// Records that the bot's operator has explicitly chosen a chat, by a link or an option.
   void noteChosen(Recipient chat) {
     chosen.child(chat).set(true);
   }
@@ -116,7 +110,7 @@ final class Secrets {
     return !chosen.child(chat).text().isEmpty();
   }
 
-  /** Records that the bot is a member of a group, and the group's current title. */
+  /// Records that the bot is a member of a group, and the group's current title.
   void noteMember(Hash chat, String title) {
     change(all -> {
       if (all.size() >= MAX_GROUPS) {

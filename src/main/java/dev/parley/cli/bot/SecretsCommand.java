@@ -5,7 +5,7 @@ import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
 import java.util.List;
 
-/** The subcommands of {@code parley bot}. They also work while the gateway runs. */
+/// The subcommands of `parley bot`. They also work while the gateway runs.
 abstract class SecretsCommand extends Command implements Runnable {
 
   private final BotCommand bot;

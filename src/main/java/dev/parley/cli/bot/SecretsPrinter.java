@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Prints the gateway's URL, API token and webhooks. The methods block. */
+/// Prints the gateway's URL, API token and webhooks. The methods block.
 final class SecretsPrinter {
 
   private final PrintWriter out;
@@ -17,7 +17,7 @@ final class SecretsPrinter {
   private final TelegramIds numbers;
   private final Secrets secrets;
 
-  /** The URL at which the gateway is listening, or last was. */
+  /// The URL at which the gateway is listening, or last was.
   private final Document url;
 
   private final Set<Hash> printed = new HashSet<>();
@@ -40,9 +40,7 @@ final class SecretsPrinter {
     return !url.text().isEmpty();
   }
 
-  /**
-   * @param start the first word of the line, or empty
-   */
+  /// @param start the first word of the line, or empty
   void printApi(String start, boolean withToken) {
     JsonObject line = JsonObject.of("api", url.text());
     print(start, withToken ? line.put("token", secrets.token()) : line);

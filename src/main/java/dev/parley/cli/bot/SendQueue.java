@@ -27,18 +27,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Adapts the library's {@link Outbox} to the gateway's API, in which a message has a number before
- * it is sent. The id of an outbox entry encodes that number. Replies and changes are queued with
- * such an id as their target, which is resolved when it is their turn. Thread-safe; the methods
- * block.
- */
+/// Adapts the library's [Outbox] to the gateway's API, in which a message has a number before it is
+/// sent. The id of an outbox entry encodes that number. Replies and changes are queued with such an
+/// id as their target, which is resolved when it is their turn. Thread-safe; the methods block.
 final class SendQueue implements Outbox.Listener {
 
-  /**
-   * How long a caller waits for the outcome of its job. Some clients time out after five seconds,
-   * and would then send the job again.
-   */
+  /// How long a caller waits for the outcome of its job. Some clients time out after five seconds,
+  /// and would then send the job again.
   private static final long RESPONSE_TIMEOUT_MS = 3_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(SendQueue.class);
@@ -48,13 +43,13 @@ final class SendQueue implements Outbox.Listener {
   private final ReplyKeyboards keyboards;
   private final OutboxImpl outbox;
 
-  /** The callers that are waiting, by the id of their entry. */
+  /// The callers that are waiting, by the id of their entry.
   private final Map<Hash, CompletableFuture<Void>> callers = new ConcurrentHashMap<>();
 
-  /** The chats whose delay has been logged. */
+  /// The chats whose delay has been logged.
   private final Set<Recipient> delayedChats = ConcurrentHashMap.newKeySet();
 
-  /** Opens the queue, and resumes sending the entries left by an earlier run. */
+  /// Opens the queue, and resumes sending the entries left by an earlier run.
   SendQueue(ChatClientImpl client, Document root, TelegramIds numbers) {
     this.client = client;
     this.numbers = numbers;
@@ -63,7 +58,7 @@ final class SendQueue implements Outbox.Listener {
     await(outbox.start());
   }
 
-  /** Accepts a job without a file. A message that is too long is sent as a file. */
+  /// Accepts a job without a file. A message that is too long is sent as a file.
   int add(Job job) {
     Text text = job.text();
     return job.kind() != Job.Kind.MESSAGE || text.fits()
@@ -71,10 +66,8 @@ final class SendQueue implements Outbox.Listener {
         : add(job.withFile("message.txt", text.beginning()), text.bytes());
   }
 
-  /**
-   * Queues a job, and returns its number once it is sent or delayed. Throws if the queue is full,
-   * or if the node rejects the job immediately.
-   */
+  /// Queues a job, and returns its number once it is sent or delayed. Throws if the queue is full,
+  /// or if the node rejects the job immediately.
   int add(Job job, byte[] file) {
     if (!job.text().fits()) {
       throw CallRefused.badRequest("the text has more than " + Text.MAX_BYTES + " bytes");
@@ -149,7 +142,7 @@ final class SendQueue implements Outbox.Listener {
         : queued.withTarget(messageId(entryId).orElseThrow(SendQueue::notFound));
   }
 
-  /** Creates the edit that changes only a keyboard. Every edit must repeat the words. */
+  /// Creates the edit that changes only a keyboard. Every edit must repeat the words.
   private Content withCurrentWords(int number, @Nullable Keyboard keyboard) {
     TelegramIds.Target target = numbers.message(number).orElseThrow(SendQueue::notFound);
     Hash id = Optional.ofNullable(target.id()).orElseThrow(SendQueue::notFound);
@@ -196,10 +189,8 @@ final class SendQueue implements Outbox.Listener {
     }
   }
 
-  /**
-   * Returns the future on which an entry's caller waits; a completed one if the caller already has
-   * its response.
-   */
+  /// Returns the future on which an entry's caller waits; a completed one if the caller already has
+  /// its response.
   private CompletableFuture<Void> callerOf(Outbox.Entry entry) {
     return callers.getOrDefault(entry.id(), CompletableFuture.completedFuture(null));
   }

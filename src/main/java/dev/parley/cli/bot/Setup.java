@@ -23,10 +23,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Joins a bot to its network and groups. Completed steps are skipped, so the same command line
- * restarts the bot, even while its node is down. The methods block.
- */
+/// Joins a bot to its network and groups. Completed steps are skipped, so the same command line
+/// restarts the bot, even while its node is down. The methods block.
 final class Setup {
 
   private static final String DEFAULT_NAME = "Bot";
@@ -48,10 +46,8 @@ final class Setup {
     void run() throws InterruptedException, IOException;
   }
 
-  /**
-   * @param replaces whether the link may replace the bot's lost key
-   * @param name null to keep the bot's name
-   */
+  /// @param replaces whether the link may replace the bot's lost key
+  /// @param name null to keep the bot's name
   void run(
       Account account,
       @Nullable JoinLink link,
@@ -76,7 +72,7 @@ final class Setup {
     }
   }
 
-  /** Joins the listed groups that the bot was in when it lost its key. */
+  /// Joins the listed groups that the bot was in when it lost its key.
   private void rejoinListed() {
     for (GroupListing group : await(client.network().listedGroups())) {
       if (group.wasMember() && group.state() == GroupListing.State.DUE) {
@@ -86,7 +82,7 @@ final class Setup {
     }
   }
 
-  /** Returns the name of the key that the bot has replaced, if there is one. */
+  /// Returns the name of the key that the bot has replaced, if there is one.
   private Optional<String> formerName() {
     List<Address> former =
         await(client.encrypted().keyChanges()).all().stream()
@@ -96,7 +92,7 @@ final class Setup {
     return await(client.names(former)).values().stream().findFirst();
   }
 
-  /** Runs a setup step, unless it has already completed with the same value. */
+  /// Runs a setup step, unless it has already completed with the same value.
   private void once(String name, String value, Step step) throws InterruptedException, IOException {
     if (!done.child(name).text().equals(value)) {
       step.run();

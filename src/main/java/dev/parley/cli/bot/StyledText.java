@@ -2,10 +2,10 @@ package dev.parley.cli.bot;
 
 import java.util.regex.Pattern;
 
-/** Collects words with their styles, and writes them as Parley's Markdown. */
+/// Collects words with their styles, and writes them as Parley's Markdown.
 final class StyledText {
 
-  /** The styles that Parley has, and {@code NONE} for all others. */
+  /// The styles that Parley has, and `NONE` for all others.
   enum Style {
     BOLD("*"),
     ITALIC("_"),
@@ -20,12 +20,12 @@ final class StyledText {
     }
   }
 
-  /** Matches layout characters: whitespace, list bullets and quote markers. */
+  /// Matches layout characters: whitespace, list bullets and quote markers.
   private static final Pattern LAYOUT = Pattern.compile("[\\s>•-]");
 
   private static final Pattern LINK = Pattern.compile("(?i)(https?://|mailto:|tel:)\\S+");
 
-  /** The scheme of links to Telegram's users and emoji, of which only the label is kept. */
+  /// The scheme of links to Telegram's users and emoji, of which only the label is kept.
   private static final String TELEGRAM_LINK = "tg://";
 
   private final StringBuilder plain = new StringBuilder();
@@ -36,7 +36,7 @@ final class StyledText {
     markdown.append(words);
   }
 
-  /** Appends styled text. Markers must touch word boundaries, and are repeated on each line. */
+  /// Appends styled text. Markers must touch word boundaries, and are repeated on each line.
   void add(StyledText part, Style style) {
     plain.append(part.plain);
     String[] lines = (style == Style.CODE ? part.plain : part.markdown).toString().split("\n", -1);
@@ -75,7 +75,7 @@ final class StyledText {
     }
   }
 
-  /** Appends a label followed by its URL, since Parley has no links that hide their target. */
+  /// Appends a label followed by its URL, since Parley has no links that hide their target.
   void addLink(StyledText label, String url) {
     boolean isTelegram = url.startsWith(TELEGRAM_LINK);
     if (!isTelegram && !LINK.matcher(url).matches()) {
@@ -90,10 +90,8 @@ final class StyledText {
     }
   }
 
-  /**
-   * Returns the Markdown, or the plain text if rendering would drop a character or show a marker.
-   * Parley's Markdown has no escapes, and no styles inside a word.
-   */
+  /// Returns the Markdown, or the plain text if rendering would drop a character or show a marker.
+  /// Parley's Markdown has no escapes, and no styles inside a word.
   Text toText() {
     Text styled = Text.ofMarkdown(markdown.toString().strip());
     Text unstyled = Text.plain(plain.toString().strip());
@@ -105,10 +103,8 @@ final class StyledText {
     return LAYOUT.matcher(text).replaceAll("");
   }
 
-  /**
-   * Creates Telegram's parse error. Bot programs match its prefix, and then resend the text without
-   * styles.
-   */
+  /// Creates Telegram's parse error. Bot programs match its prefix, and then resend the text
+  /// without styles.
   static CallRefused cannotParse(String reason) {
     return CallRefused.badRequest("can't parse entities: " + reason);
   }

@@ -33,10 +33,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Implements the supported subset of Telegram's Bot API. The methods block. */
+/// Implements the supported subset of Telegram's Bot API. The methods block.
 final class TelegramApi {
 
-  /** The longest long poll, which must stay below the idle timeout of connections. */
+  /// The longest long poll, which must stay below the idle timeout of connections.
   static final int MAX_POLL_SECONDS = 50;
 
   private static final int MAX_UPDATES_PER_POLL = 100;
@@ -74,11 +74,9 @@ final class TelegramApi {
     this.webhook = webhook;
   }
 
-  /**
-   * Dispatches a Bot API call by its method name, and returns the result.
-   *
-   * @param token the token with which the caller has authenticated
-   */
+  /// Dispatches a Bot API call by its method name, and returns the result.
+  ///
+  /// @param token the token with which the caller has authenticated
   Object call(String method, Parameters given, String token) throws InterruptedException {
     return switch (method.toLowerCase(Locale.ROOT)) {
       case "getme" -> json.fullBot();
@@ -133,7 +131,7 @@ final class TelegramApi {
     }
   }
 
-  /** Serializes the first updates of the requested kinds, up to the response size limit. */
+  /// Serializes the first updates of the requested kinds, up to the response size limit.
   private List<JsonObject> describe(List<Updates.Update> next, List<String> kinds) {
     List<JsonObject> batch = new ArrayList<>();
     int chars = 0;
@@ -147,9 +145,7 @@ final class TelegramApi {
     return batch;
   }
 
-  /**
-   * Sends the answer to a press, fire-and-forget: a failure must not abort the program's handler.
-   */
+  /// Sends the answer to a press, fire-and-forget: a failure must not abort the program's handler.
   private boolean answerCallbackQuery(Parameters given) {
     Updates.Update update =
         updates
@@ -208,7 +204,7 @@ final class TelegramApi {
             .toList());
   }
 
-  /** Omits the keys that the roster has never admitted, which a node can add to a listed group. */
+  /// Omits the keys that the roster has never admitted, which a node can add to a listed group.
   private Map<Address, Role> membersOf(Recipient.Group group) {
     Map<Address, Role> members = new HashMap<>(await(client.group(group.chat())).members());
     KeyChanges roster = await(client.encrypted().keyChanges());
@@ -251,10 +247,8 @@ final class TelegramApi {
     return json.sent(queue.add(job, content), job, described);
   }
 
-  /**
-   * Loads an earlier file by its id. URLs are refused, to prevent server-side request forgery
-   * (SSRF).
-   */
+  /// Loads an earlier file by its id. URLs are refused, to prevent server-side request forgery
+  /// (SSRF).
   private Body.File copyOf(String fileId) {
     if (fileId.contains("://")) {
       throw CallRefused.badRequest("upload the file, or give its file_id: Parley fetches no URL");
@@ -267,7 +261,7 @@ final class TelegramApi {
     return TelegramJson.file(id, download(id).file()).put("file_path", id);
   }
 
-  /** Resolves a Telegram file id, which also serves as the file path. */
+  /// Resolves a Telegram file id, which also serves as the file path.
   FileDownload download(String id) {
     Matcher parts = FILE_ID.matcher(id);
     FileDownload download =
@@ -302,7 +296,7 @@ final class TelegramApi {
     return json.sent(queue.add(job), job, null);
   }
 
-  /** Sends any chat action as a typing indicator, fire-and-forget. */
+  /// Sends any chat action as a typing indicator, fire-and-forget.
   private boolean sendChatAction(Parameters given) {
     client.typing(chatOf(given));
     return true;
@@ -318,7 +312,7 @@ final class TelegramApi {
         .orElse(edited);
   }
 
-  /** As in Telegram, an edit without a keyboard removes the previous one. */
+  /// As in Telegram, an edit without a keyboard removes the previous one.
   private JsonObject edit(Parameters given, Text text) {
     Keyboard keyboard = keyboardOf(given);
     if (keyboard != null && keyboard.kind() != Keyboard.Kind.INLINE) {
@@ -357,7 +351,7 @@ final class TelegramApi {
         .orElseThrow(() -> CallRefused.badRequest("chat not found"));
   }
 
-  /** Resolves a number that the gateway has issued, a user's address or a group's id. */
+  /// Resolves a number that the gateway has issued, a user's address or a group's id.
   private Optional<Recipient> recipientOf(String id) {
     if (id.matches("-?\\d{1,18}")) {
       return numbers.chat(Long.parseLong(id));
@@ -367,9 +361,8 @@ final class TelegramApi {
         : Optional.empty();
   }
 
-  /**
-   * Returns the number of the message replied to, or 0. An unknown target does not prevent sending.
-   */
+  /// Returns the number of the message replied to, or 0. An unknown target does not prevent
+  /// sending.
   private int replyTo(Recipient chat, Parameters given) {
     long number =
         given

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Parses Telegram's HTML parse mode, and rejects tags that Telegram does not allow. */
+/// Parses Telegram's HTML parse mode, and rejects tags that Telegram does not allow.
 final class TelegramHtml {
 
   private static final int MAX_DEPTH = 16;
@@ -35,11 +35,9 @@ final class TelegramHtml {
     return new TelegramHtml(html).content("", 0).toText();
   }
 
-  /**
-   * Reads up to the end of an element.
-   *
-   * @param name empty for the whole text
-   */
+  /// Reads up to the end of an element.
+  ///
+  /// @param name empty for the whole text
   private StyledText content(String name, int depth) {
     if (depth > MAX_DEPTH) {
       throw StyledText.cannotParse("more than " + MAX_DEPTH + " tags are nested");
@@ -88,7 +86,7 @@ final class TelegramHtml {
         Stream.of(1, 2, 3).map(href::group).filter(Objects::nonNull).findFirst().orElseThrow());
   }
 
-  /** Replaces the entities that Telegram and Slack know. Others stay as they are. */
+  /// Replaces the entities that Telegram and Slack know. Others stay as they are.
   static String unescape(String text) {
     return ENTITY.matcher(text).replaceAll(entity -> Matcher.quoteReplacement(characterOf(entity)));
   }

@@ -14,35 +14,28 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Maps users, groups and messages to the numeric ids of Telegram's API. The methods block.
- *
- * <p>Bot programs authorize users by number, so the number is derived with the bot's private key.
- * Nobody can brute-force an address with a given number, and numbers survive a loss of the storage.
- */
+/// Maps users, groups and messages to the numeric ids of Telegram's API. The methods block.
+///
+/// Bot programs authorize users by number, so the number is derived with the bot's private key.
+/// Nobody can brute-force an address with a given number, and numbers survive a loss of the
+/// storage.
 final class TelegramIds {
 
-  /**
-   * How many message numbers are remembered. Older messages cannot be replied to, edited or
-   * deleted.
-   */
+  /// How many message numbers are remembered. Older messages cannot be replied to, edited or
+  /// deleted.
   static final int MAX_MESSAGES = 100_000;
 
-  /**
-   * How many callback data are remembered for one message, whose keyboard may change without end.
-   */
+  /// How many callback data are remembered for one message, whose keyboard may change without end.
   private static final int MAX_OFFERED = 500;
 
   private static final byte[] LABEL = "parley bot chat number".getBytes(StandardCharsets.US_ASCII);
 
-  /** The width of chat numbers, which must fit into JavaScript's 53-bit safe integers. */
+  /// The width of chat numbers, which must fit into JavaScript's 53-bit safe integers.
   private static final int CHAT_BITS = 48;
 
-  /**
-   * The message to which a number refers.
-   *
-   * @param id unknown while the message is still queued
-   */
+  /// The message to which a number refers.
+  ///
+  /// @param id unknown while the message is still queued
   record Target(Recipient chat, @Nullable Hash id, boolean isOwn) {}
 
   private final byte[] secret;
@@ -61,7 +54,7 @@ final class TelegramIds {
     this.offered = root.child("offered");
   }
 
-  /** Returns a chat's number: negative for a group, and the other user's number for a dialog. */
+  /// Returns a chat's number: negative for a group, and the other user's number for a dialog.
   long of(Recipient chat) {
     byte[] digest = Hmac.sha256(secret, chat.toString().getBytes(StandardCharsets.US_ASCII));
     long positive = 1 + (ByteBuffer.wrap(digest).getLong() >>> Long.SIZE - CHAT_BITS);
@@ -74,14 +67,14 @@ final class TelegramIds {
     return of(new Recipient.Peer(user));
   }
 
-  /** Resolves a chat number; empty unless the gateway has issued it. */
+  /// Resolves a chat number; empty unless the gateway has issued it.
   Optional<Recipient> chat(long number) {
     return Optional.of(chats.child(number).text())
         .filter(it -> !it.isEmpty())
         .map(Recipient::parse);
   }
 
-  /** Returns a message's number, assigning the next one if it has none. */
+  /// Returns a message's number, assigning the next one if it has none.
   int of(ChatMessage message) {
     return last.storage()
         .write(() -> {
@@ -90,7 +83,7 @@ final class TelegramIds {
         });
   }
 
-  /** Allocates a message number, and evicts the oldest. Call it in a transaction. */
+  /// Allocates a message number, and evicts the oldest. Call it in a transaction.
   int next(Target target) {
     int number = last.number() + 1;
     last.set(number);
@@ -114,7 +107,7 @@ final class TelegramIds {
     });
   }
 
-  /** Records the callback data that the bot offers in a message. Call it in a transaction. */
+  /// Records the callback data that the bot offers in a message. Call it in a transaction.
   void noteOffered(int number, List<String> data) {
     if (data.isEmpty()) {
       return;
@@ -132,7 +125,7 @@ final class TelegramIds {
     return List.of(offered.child(number).text().split(" ")).contains(digestOf(data));
   }
 
-  /** Only digests are stored, since the gateway keeps no copy of deleted or expired content. */
+  /// Only digests are stored, since the gateway keeps no copy of deleted or expired content.
   private String digestOf(String data) {
     byte[] digest = Hmac.sha256(secret, ("offered " + data).getBytes(StandardCharsets.UTF_8));
     return Long.toHexString(ByteBuffer.wrap(digest).getLong());

@@ -29,12 +29,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Serializes users, chats and messages in Telegram's JSON format. The methods block. */
+/// Serializes users, chats and messages in Telegram's JSON format. The methods block.
 final class TelegramJson {
 
   private static final int MAX_ENTITIES = 100;
 
-  /** With its suffix, a username has at most 32 characters, as in Telegram. */
+  /// With its suffix, a username has at most 32 characters, as in Telegram.
   private static final int MAX_USERNAME_LETTERS = 27;
 
   private static final Pattern COMMAND =
@@ -56,7 +56,7 @@ final class TelegramJson {
     return user(client.address()).put("username", username());
   }
 
-  /** Builds the result of getMe. Some libraries, such as aiogram, require each capability. */
+  /// Builds the result of getMe. Some libraries, such as aiogram, require each capability.
   JsonObject fullBot() {
     return me().put("can_join_groups", true)
         .put("can_read_all_group_messages", true)
@@ -72,11 +72,8 @@ final class TelegramJson {
         .put("allows_users_to_create_topics", false);
   }
 
-  /**
-   * Returns the username by which commands address this bot, as in {@code /help@Boats_3fa2}. It
-   * ends in a part of the address, since two bots may have the same name, or names in another
-   * script.
-   */
+  /// Returns the username by which commands address this bot, as in `/help@Boats_3fa2`. It ends in
+  /// a part of the address, since two bots may have the same name, or names in another script.
   String username() {
     String letters = nameOf(client.address()).replace(' ', '_').replaceAll("\\W", "");
     String name =
@@ -95,7 +92,7 @@ final class TelegramJson {
     return await(client.names(List.of(user))).getOrDefault(user, Names.shortened(user.toString()));
   }
 
-  /** Builds a Chat object from local data only, so a dialog has no name. */
+  /// Builds a Chat object from local data only, so a dialog has no name.
   private JsonObject chat(Recipient chat) {
     JsonObject json = JsonObject.of("id", numbers.of(chat));
     return chat instanceof Recipient.Group group
@@ -110,7 +107,7 @@ final class TelegramJson {
         : chat(chat);
   }
 
-  /** Builds the full chat object, with placeholders for fields that Telegram libraries require. */
+  /// Builds the full chat object, with placeholders for fields that Telegram libraries require.
   JsonObject fullChat(Recipient chat) {
     JsonObject gifts = new JsonObject();
     Stream.of(
@@ -126,7 +123,7 @@ final class TelegramJson {
         .put("accepted_gift_types", gifts);
   }
 
-  /** Returns a ChatMember, with every right that libraries require. A non-member has no role. */
+  /// Returns a ChatMember, with every right that libraries require. A non-member has no role.
   JsonObject member(Address user, @Nullable Role role) {
     JsonObject json = JsonObject.of("user", user.equals(client.address()) ? me() : user(user));
     if (role != Role.ADMIN) {
@@ -153,7 +150,7 @@ final class TelegramJson {
     return json.put("status", "administrator");
   }
 
-  /** Builds the Message object for one of the bot's messages, which may still be queued. */
+  /// Builds the Message object for one of the bot's messages, which may still be queued.
   JsonObject sent(int number, Job job, @Nullable Attachment file) {
     JsonObject json = head(number, clock.instant(), chat(job.chat()), me());
     return job.poll() != null
@@ -167,12 +164,10 @@ final class TelegramJson {
         "message_id", number, "date", time.getEpochSecond(), "chat", chat, "from", from);
   }
 
-  /**
-   * Builds an Update object; empty if it is obsolete, for example because its message was deleted,
-   * or if it cannot be built.
-   *
-   * @param kinds the wanted kinds of update; empty for all
-   */
+  /// Builds an Update object; empty if it is obsolete, for example because its message was deleted,
+  /// or if it cannot be built.
+  ///
+  /// @param kinds the wanted kinds of update; empty for all
   Optional<JsonObject> update(Updates.Update update, List<String> kinds) {
     return client
         .skipped()
@@ -216,7 +211,7 @@ final class TelegramJson {
     return time.plus(Updates.LIFETIME).isBefore(clock.instant());
   }
 
-  /** Builds a CallbackQuery object; empty unless the bot has offered its data in its message. */
+  /// Builds a CallbackQuery object; empty unless the bot has offered its data in its message.
   private Optional<JsonObject> callbackQuery(Updates.Update update, Press press) {
     return text(update.chat(), press.target())
         .filter(message ->
@@ -228,14 +223,14 @@ final class TelegramJson {
                 .put("data", press.data()));
   }
 
-  /** An earlier keyboard counts too, since the bot may have edited it while somebody pressed. */
+  /// An earlier keyboard counts too, since the bot may have edited it while somebody pressed.
   private boolean wasOffered(ChatMessage message, String data) {
     Keyboard current = Keyboard.in(message.content().markup());
     return current != null && current.callbackData().contains(data)
         || numbers.wasOffered(numbers.of(message), data);
   }
 
-  /** Finds a locally stored, user-visible text. */
+  /// Finds a locally stored, user-visible text.
   Optional<ChatMessage> text(Recipient chat, Hash id) {
     return await(client.knownRecord(chat, id)).filter(TelegramJson::isText);
   }
@@ -245,10 +240,8 @@ final class TelegramJson {
         && ChatMessages.view(message).state() == MessageView.State.SHOWN;
   }
 
-  /**
-   * Whether people see the words of a text. The card of a call has none of them. That of an event
-   * omits some, and amendments replace others. A bot must not obey what nobody sees.
-   */
+  /// Whether people see the words of a text. The card of a call has none of them. That of an event
+  /// omits some, and amendments replace others. A bot must not obey what nobody sees.
   private static boolean showsItsWords(ChatMessage message) {
     return message.content() instanceof Content.Text text
         && switch (TextFormat.of(text)) {
@@ -285,7 +278,7 @@ final class TelegramJson {
     return withContent(json, words, index < files.size() ? files.get(index) : null, index);
   }
 
-  /** The bot gets its own text without markers, since programs edit by appending to it. */
+  /// The bot gets its own text without markers, since programs edit by appending to it.
   private String wordsOf(ChatMessage message) {
     Markup markup = message.content().markup();
     return message.own()
@@ -329,14 +322,12 @@ final class TelegramJson {
         : json.put("document", described.put("file_name", file.title()));
   }
 
-  /**
-   * @param id the file id: the message's number, a hyphen, and the attachment's index
-   */
+  /// @param id the file id: the message's number, a hyphen, and the attachment's index
   static JsonObject file(String id, Attachment file) {
     return JsonObject.of("file_id", id, "file_unique_id", id, "file_size", file.size());
   }
 
-  /** Builds a Poll object. Its id is its message's number, and an option's id is its index. */
+  /// Builds a Poll object. Its id is its message's number, and an option's id is its index.
   private static JsonObject poll(int number, Poll poll) {
     JsonArray options = new JsonArray();
     for (String option : poll.options()) {

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Converts between Telegram's {@code reply_markup} and a {@link Keyboard}. */
+/// Converts between Telegram's `reply_markup` and a [Keyboard].
 final class TelegramKeyboards {
 
-  /** The members of a button that are supported, or only concern its presentation. */
+  /// The members of a button that are supported, or only concern its presentation.
   private static final Set<String> INLINE_MEMBERS =
       Set.of("text", "callback_data", "url", "style", "icon_custom_emoji_id");
 
@@ -19,7 +19,7 @@ final class TelegramKeyboards {
 
   private TelegramKeyboards() {}
 
-  /** Parses a {@code reply_markup}; null if it shows no buttons and removes none, as ForceReply. */
+  /// Parses a `reply_markup`; null if it shows no buttons and removes none, as ForceReply.
   static @Nullable Keyboard parse(Parameters markup) {
     if (markup.flag("remove_keyboard")) {
       return ReplyKeyboards.REMOVAL;
@@ -34,7 +34,7 @@ final class TelegramKeyboards {
     return inline.isEmpty() ? null : new Keyboard(Keyboard.Kind.INLINE, inline);
   }
 
-  /** Skips empty rows, which the builders of libraries leave. */
+  /// Skips empty rows, which the builders of libraries leave.
   private static List<List<Keyboard.Button>> rowsOf(JsonArray rows, Set<String> members) {
     List<List<Keyboard.Button>> parsed = new ArrayList<>();
     for (Object row : rows) {
@@ -65,7 +65,7 @@ final class TelegramKeyboards {
     return text.isEmpty() ? null : text;
   }
 
-  /** Adds an inline keyboard to a Message object. Telegram omits a reply keyboard there. */
+  /// Adds an inline keyboard to a Message object. Telegram omits a reply keyboard there.
   static JsonObject addTo(JsonObject message, @Nullable Keyboard keyboard) {
     if (keyboard == null || keyboard.kind() != Keyboard.Kind.INLINE) {
       return message;

@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads Telegram's parse modes {@code Markdown} and {@code MarkdownV2}. */
+/// Reads Telegram's parse modes `Markdown` and `MarkdownV2`.
 final class TelegramMarkdown {
 
   private static final int MAX_DEPTH = 16;
   private static final String FENCE = "```";
   private static final Pattern LANGUAGE = Pattern.compile("[\\w+#-]{1,20}+\n");
 
-  /** The style markers. A marker that is a prefix of a longer one comes after it. */
+  /// The style markers. A marker that is a prefix of a longer one comes after it.
   private static final List<Map.Entry<String, StyledText.Style>> STYLES =
       List.of(
           Map.entry("*", StyledText.Style.BOLD),
@@ -21,15 +21,13 @@ final class TelegramMarkdown {
           Map.entry("~", StyledText.Style.STRIKE),
           Map.entry("||", StyledText.Style.NONE));
 
-  /**
-   * The special characters of Telegram's legacy Markdown, which are the only ones that it can
-   * escape.
-   */
+  /// The special characters of Telegram's legacy Markdown, which are the only ones that it can
+  /// escape.
   private static final String FIRST_MARKERS = "*_`[";
 
   private final String source;
 
-  /** Whether this is MarkdownV2. Legacy Markdown has no nesting, and no escapes between markers. */
+  /// Whether this is MarkdownV2. Legacy Markdown has no nesting, and no escapes between markers.
   private final boolean isSecondVersion;
 
   private int position;
@@ -43,12 +41,10 @@ final class TelegramMarkdown {
     return new TelegramMarkdown(source, isSecondVersion).content("", 0, false).toText();
   }
 
-  /**
-   * Parses up to a closing marker.
-   *
-   * @param end empty for the whole text
-   * @param isLiteral whether other markers are treated as plain text
-   */
+  /// Parses up to a closing marker.
+  ///
+  /// @param end empty for the whole text
+  /// @param isLiteral whether other markers are treated as plain text
   private StyledText content(String end, int depth, boolean isLiteral) {
     if (depth > MAX_DEPTH) {
       throw StyledText.cannotParse("more than " + MAX_DEPTH + " styles are nested");
@@ -78,7 +74,7 @@ final class TelegramMarkdown {
     return isSecondVersion ? next < 127 : depth == 0 && FIRST_MARKERS.indexOf(next) >= 0;
   }
 
-  /** Parses the entity at the current position. Returns false if no marker starts there. */
+  /// Parses the entity at the current position. Returns false if no marker starts there.
   private boolean addEntity(StyledText text, int depth) {
     if (skip(FENCE)) {
       Matcher language = LANGUAGE.matcher(source).region(position, source.length());

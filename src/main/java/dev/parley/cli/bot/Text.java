@@ -7,19 +7,15 @@ import dev.parley.client.conversation.Markdown;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The text of a message that the bot sends.
- *
- * @param markdown whether the text is in Parley's Markdown
- */
+/// The text of a message that the bot sends.
+///
+/// @param markdown whether the text is in Parley's Markdown
 record Text(String words, boolean markdown, @Nullable Keyboard keyboard) {
 
-  /**
-   * The size limit of a text with its keyboard, which leaves room for the message's other fields.
-   */
+  /// The size limit of a text with its keyboard, which leaves room for the message's other fields.
   static final int MAX_BYTES = 40_000;
 
-  /** How many characters of an oversized text are sent inline. */
+  /// How many characters of an oversized text are sent inline.
   private static final int BEGINNING = 1_000;
 
   Text(String words, boolean markdown) {
@@ -42,7 +38,7 @@ record Text(String words, boolean markdown, @Nullable Keyboard keyboard) {
     return Keyboard.set(Markup.of(markdown, List.of()), keyboard);
   }
 
-  /** Returns the text as displayed, without Markdown markers. */
+  /// Returns the text as displayed, without Markdown markers.
   String shown() {
     return Markdown.plain(words, markup());
   }
@@ -55,7 +51,7 @@ record Text(String words, boolean markdown, @Nullable Keyboard keyboard) {
     return bytes().length + (keyboard == null ? 0 : keyboard.encode().length()) <= MAX_BYTES;
   }
 
-  /** Returns the inline excerpt of an oversized text. */
+  /// Returns the inline excerpt of an oversized text.
   Text beginning() {
     return plain(words.substring(0, words.offsetByCodePoints(0, BEGINNING)) + '…')
         .withKeyboard(keyboard);

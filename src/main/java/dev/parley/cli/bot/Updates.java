@@ -11,32 +11,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The persistent queue of incoming updates that the bot program has not acknowledged. Thread-safe;
- * the methods block.
- *
- * <p>An update only references its message, which is loaded when the program polls. So the gateway
- * keeps no copy of deleted or expired content, except for the callback data of a press.
- */
+/// The persistent queue of incoming updates that the bot program has not acknowledged. Thread-safe;
+/// the methods block.
+///
+/// An update only references its message, which is loaded when the program polls. So the gateway
+/// keeps no copy of deleted or expired content, except for the callback data of a press.
 final class Updates {
 
-  /**
-   * The capacity of the ring buffer. It overwrites the oldest update, since a send-only bot never
-   * acknowledges any.
-   */
+  /// The capacity of the ring buffer. It overwrites the oldest update, since a send-only bot never
+  /// acknowledges any.
   static final int MAX_UPDATES = 10_000;
 
-  /**
-   * Updates expire after this time, as in Telegram, so that a new bot program does not answer stale
-   * messages.
-   */
+  /// Updates expire after this time, as in Telegram, so that a new bot program does not answer
+  /// stale messages.
   static final Duration LIFETIME = Duration.ofDays(1);
 
-  /**
-   * @param record the id of the text, the edit, the vote or the press
-   * @param file which of the text's files the update is about; Telegram has one in each message
-   * @param press set for a press, which is not stored with the messages
-   */
+  /// @param record the id of the text, the edit, the vote or the press
+  /// @param file which of the text's files the update is about; Telegram has one in each message
+  /// @param press set for a press, which is not stored with the messages
   record Update(int id, Recipient chat, Hash record, int file, @Nullable Press press) {}
 
   private final Document slots;
@@ -44,7 +36,7 @@ final class Updates {
   private final Document confirmed;
   private final Document last;
 
-  /** Counts the long polls, so that a new {@link #await} ends the previous one. */
+  /// Counts the long polls, so that a new [#await] ends the previous one.
   private long polls;
 
   Updates(Document root) {
@@ -54,12 +46,12 @@ final class Updates {
     this.last = root.child("last update");
   }
 
-  /** Queues the updates for a message. Idempotent, since events are replayed after a restart. */
+  /// Queues the updates for a message. Idempotent, since events are replayed after a restart.
   void add(ChatMessage message) {
     add(message.chat(), message.id(), Math.max(1, message.files().size()), null);
   }
 
-  /** Queues the update for a press. Idempotent for the same record. */
+  /// Queues the update for a press. Idempotent for the same record.
   void add(Recipient chat, Hash record, Press press) {
     add(chat, record, 1, press);
   }
@@ -100,17 +92,15 @@ final class Updates {
         json.containsKey("press") ? Press.fromJson(json.getJsonObject("press")) : null);
   }
 
-  /** Finds an update, whether it is acknowledged or not. */
+  /// Finds an update, whether it is acknowledged or not.
   synchronized Optional<Update> find(long id) {
     return id > Math.max(0, last.number() - MAX_UPDATES) && id <= last.number()
         ? Optional.of(get((int) id))
         : Optional.empty();
   }
 
-  /**
-   * Acknowledges the updates before an offset; a negative offset counts from the end. An offset
-   * that was never issued must come from another gateway, and is ignored.
-   */
+  /// Acknowledges the updates before an offset; a negative offset counts from the end. An offset
+  /// that was never issued must come from another gateway, and is ignored.
   synchronized void confirmBefore(long offset) {
     long upTo = offset < 0 ? last.number() + offset : offset - 1;
     if (upTo > confirmed.number() && upTo <= last.number()) {
@@ -122,11 +112,9 @@ final class Updates {
     confirmed.set(last.number());
   }
 
-  /**
-   * Long-polls for unacknowledged updates; empty if none arrives in time.
-   *
-   * @param deadline a {@link System#nanoTime} value
-   */
+  /// Long-polls for unacknowledged updates; empty if none arrives in time.
+  ///
+  /// @param deadline a [System#nanoTime] value
   synchronized List<Update> await(int limit, long deadline) throws InterruptedException {
     long poll = ++polls;
     notifyAll();
@@ -144,13 +132,13 @@ final class Updates {
         .toList();
   }
 
-  /** Ends the current long poll. */
+  /// Ends the current long poll.
   synchronized void endPoll() {
     polls++;
     notifyAll();
   }
 
-  /** Waits for the oldest unacknowledged update. Unlike {@link #await}, it ends no long poll. */
+  /// Waits for the oldest unacknowledged update. Unlike [#await], it ends no long poll.
   synchronized Update awaitFirst() throws InterruptedException {
     while (pendingCount() == 0) {
       wait();

@@ -1,4 +1,4 @@
-/** The bot gateway, {@code parley bot}: it serves the Telegram Bot API and Slack-style webhooks. */
+/// The bot gateway, `parley bot`: it serves the Telegram Bot API and Slack-style webhooks.
 @NullMarked
 package dev.parley.cli.bot;
 

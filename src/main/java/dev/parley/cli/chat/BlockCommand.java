@@ -8,7 +8,7 @@ import dev.parley.protocol.Address;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat block}: blocks a user, or lists the blocked ones. */
+/// `parley chat block`: blocks a user, or lists the blocked ones.
 final class BlockCommand extends Command implements Runnable {
 
   private final ChatCommand chat;

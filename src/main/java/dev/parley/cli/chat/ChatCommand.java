@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** {@code parley chat}: sends and reads messages through a node. */
+/// `parley chat`: sends and reads messages through a node.
 public final class ChatCommand extends Command implements Callable<Integer> {
 
   static final String RECIPIENT = "CHAT";
@@ -100,12 +100,12 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /** Prints a warning if a read has fallen back to local data. */
+  /// Prints a warning if a read has fallen back to local data.
   void explain(ReadResult<?> answer) {
     ChatFormat.warning(answer).ifPresent(err()::println);
   }
 
-  /** Joins the listed groups that are due. After a failure, the next {@code inbox} tries again. */
+  /// Joins the listed groups that are due. After a failure, the next `inbox` tries again.
   void autoJoin(BlockingClient link) {
     link.await(link.chat().network().autoJoin().otherwise(List.of()))
         .forEach(group -> err().println(ListedGroupText.joined(group)));
@@ -115,22 +115,22 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     return BlockingClient.blocking(options(), storage()).reportingTo(err());
   }
 
-  /** Connects with an event loop, which event streams and concurrent file transfers need. */
+  /// Connects with an event loop, which event streams and concurrent file transfers need.
   BlockingClient openWithEventLoop() {
     return BlockingClient.open(options(), storage()).reportingTo(err());
   }
 
-  /** Connects as the key file's user, with another default node. */
+  /// Connects as the key file's user, with another default node.
   BlockingClient open(URI node) {
     return BlockingClient.blocking(options(() -> Optional.of(node), key()), storage());
   }
 
-  /** Connects with a throwaway key, so that no key file is needed. */
+  /// Connects with a throwaway key, so that no key file is needed.
   BlockingClient openAnonymously(URI node) {
     return BlockingClient.blocking(options(() -> Optional.of(node), SigningKey.random()));
   }
 
-  /** Returns the user's local storage, without connecting to a node. */
+  /// Returns the user's local storage, without connecting to a node.
   ChatStorage storage() {
     return keyFile.account().storage();
   }
@@ -139,7 +139,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     return keyFile;
   }
 
-  /** Changes the shared settings. If no node is reachable, a later command syncs the change. */
+  /// Changes the shared settings. If no node is reachable, a later command syncs the change.
   void share(Function<ChatClientImpl, Future<?>> change) {
     try (BlockingClient link = open()) {
       link.await(change.apply(link.chat()));
@@ -155,7 +155,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /** Returns the signing key, asking for its passphrase at most once. */
+  /// Returns the signing key, asking for its passphrase at most once.
   SigningKey key() {
     return keyFile.account().key();
   }
@@ -177,7 +177,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     return json.get();
   }
 
-  /** Prints the receipt of a message, and warns if it is not encrypted for all its readers. */
+  /// Prints the receipt of a message, and warns if it is not encrypted for all its readers.
   void print(Sent sent) {
     if (json.get()) {
       JsonObject line = ChatJson.receipt(sent.receipt()).put("encrypted", sent.isEncrypted());
@@ -192,7 +192,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     out().println(json.get() ? ChatJson.receipt(receipt).encode() : ChatFormat.receipt(receipt));
   }
 
-  /** Prints a result for scripts if {@code --json} is given, and otherwise for people. */
+  /// Prints a result for scripts if `--json` is given, and otherwise for people.
   void print(JsonObject forScripts, Object forPeople) {
     out().println(json.get() ? Printable.json(forScripts) : forPeople);
   }

@@ -50,7 +50,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Formats chats for people. Text from others is made {@link Printable}. */
+/// Formats chats for people. Text from others is made [Printable].
 final class ChatFormat {
 
   private final BlockingClient link;
@@ -61,11 +61,9 @@ final class ChatFormat {
     this.self = link.client().address();
   }
 
-  /**
-   * The lines of a page with dates, the oldest message first.
-   *
-   * @param peerRead how far the peer has read
-   */
+  /// The lines of a page with dates, the oldest message first.
+  ///
+  /// @param peerRead how far the peer has read
   List<String> dated(
       ChatPage page, @Nullable ReadPosition peerRead, boolean withIds, List<Hash> pins) {
     List<String> lines = new ArrayList<>();
@@ -83,12 +81,12 @@ final class ChatFormat {
     return lines;
   }
 
-  /** The lines of a page, in which each message begins with its id. */
+  /// The lines of a page, in which each message begins with its id.
   List<String> withIds(ChatPage page) {
     return dated(page, null, true, List.of());
   }
 
-  /** The lines of one message, which begins with its id. */
+  /// The lines of one message, which begins with its id.
   List<String> withId(ChatMessage message) {
     return linesFor(List.of(message)).of(MessageLookup.id(message.id()) + ' ', message);
   }
@@ -103,9 +101,7 @@ final class ChatFormat {
         link.chat().skipped());
   }
 
-  /**
-   * Describes a reaction, a vote, an edit, a delete or a new timer, after the ids of its targets.
-   */
+  /// Describes a reaction, a vote, an edit, a delete or a new timer, after the ids of its targets.
   String change(ChatMessage change) {
     Map<Address, String> names = link.names(change.users());
     String targets =
@@ -115,7 +111,7 @@ final class ChatFormat {
     return targets + ContentText.change(change, user -> name(user, names));
   }
 
-  /** Describes an event if it changes the members or settings of the given group. */
+  /// Describes an event if it changes the members or settings of the given group.
   Optional<String> groupChange(LiveEvent event, @Nullable Recipient group) {
     if (!(event instanceof GroupChangeImpl change
         && new Recipient.Group(change.op().chat()).equals(group))) {
@@ -130,7 +126,7 @@ final class ChatFormat {
         });
   }
 
-  /** The name of a chat and a part of its id. A stranger's chat gets its whole id and no name. */
+  /// The name of a chat and a part of its id. A stranger's chat gets its whole id and no name.
   String title(Recipient chat) {
     if (!link.await(link.chat().isAccepted(chat).otherwise(link.settings().isAccepted(chat, 0)))) {
       return chat.toString();
@@ -150,16 +146,14 @@ final class ChatFormat {
         : Printable.quoted(name) + " (" + Names.shortened(chat.toString()) + ')';
   }
 
-  /**
-   * Returns the warnings to show before the user writes in a chat: about a block, and about changed
-   * keys.
-   */
+  /// Returns the warnings to show before the user writes in a chat: about a block, and about
+  /// changed keys.
   List<String> warnings(Recipient chat) {
     return Stream.concat(blocked(chat).stream(), NewKeysCommand.notices(link, chat).stream())
         .toList();
   }
 
-  /** A line for each new reader of a group about whom the user has not been told yet. */
+  /// A line for each new reader of a group about whom the user has not been told yet.
   List<String> newReaders(@Nullable Recipient chat) {
     if (!(chat instanceof Recipient.Group group)) {
       return List.of();
@@ -186,7 +180,7 @@ final class ChatFormat {
         link.client().status().map(ReadReceipt::retentionOf).otherwise(Limits.RETENTION));
   }
 
-  /** Explains that a dialog is hidden, if its peer is blocked. */
+  /// Explains that a dialog is hidden, if its peer is blocked.
   Optional<String> blocked(Recipient with) {
     return with instanceof Recipient.Peer peer
             && link.await(link.chat().blocked()).contains(peer.address())
@@ -194,7 +188,7 @@ final class ChatFormat {
         : Optional.empty();
   }
 
-  /** Returns a warning if a read has fallen back to local data. */
+  /// Returns a warning if a read has fallen back to local data.
   static Optional<String> warning(ReadResult<?> answer) {
     if (answer.failure() == null) {
       return Optional.empty();
@@ -204,10 +198,8 @@ final class ChatFormat {
         reason + (reason.endsWith("?") ? "" : ".") + " This is what you have read before.");
   }
 
-  /**
-   * Returns "you", or a shortened address and the name. The address comes first because users
-   * choose their own names, and could otherwise impersonate somebody else.
-   */
+  /// Returns "you", or a shortened address and the name. The address comes first because users
+  /// choose their own names, and could otherwise impersonate somebody else.
   private String name(Address address, Map<Address, String> names) {
     if (address.equals(self)) {
       return "you";
@@ -221,7 +213,7 @@ final class ChatFormat {
     return "!! not shown: " + Printable.of(rejected.id() + " " + rejected.reason());
   }
 
-  /** The lines of an inbox. The chats of strangers come last, under a heading. */
+  /// The lines of an inbox. The chats of strangers come last, under a heading.
   List<String> inbox(List<Conversation> conversations) {
     Map<Boolean, List<Conversation>> byRequest = partitionByRequest(conversations);
     List<Conversation> chats = requireNonNull(byRequest.get(false));
@@ -249,7 +241,7 @@ final class ChatFormat {
     return lines;
   }
 
-  /** A short line for each chat, with the name by which it can be opened. */
+  /// A short line for each chat, with the name by which it can be opened.
   List<String> chats(List<Conversation> conversations) {
     Map<Boolean, List<Conversation>> byRequest = partitionByRequest(conversations);
     Map<Address, String> names =
@@ -287,7 +279,7 @@ final class ChatFormat {
     return chat.unread() == 0 ? " ".repeat(12) : String.format(Locale.ROOT, "%5s unread", count);
   }
 
-  /** Returns labels for the user's settings of a chat, such as muted or pinned. */
+  /// Returns labels for the user's settings of a chat, such as muted or pinned.
   static List<String> marks(Conversation line, SharedSettings settings, Instant now) {
     List<String> marks = new ArrayList<>();
     if (settings.pinnedAt(line.recipient()).isPresent()) {
@@ -313,7 +305,7 @@ final class ChatFormat {
     return content.markup().mentions().stream().filter(one -> !one.isAll()).map(Mention::user);
   }
 
-  /** A result of a search: first the chat, as the recipient for a reply, then the message. */
+  /// A result of a search: first the chat, as the recipient for a reply, then the message.
   String found(ChatMessage found, Map<Address, String> names) {
     return String.format(
         Locale.ROOT,

@@ -32,12 +32,12 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** JSON output of the chat commands, with the same names and formats as the HTTP API. */
+/// JSON output of the chat commands, with the same names and formats as the HTTP API.
 final class ChatJson {
 
   private ChatJson() {}
 
-  /** The rejected messages of a page, then the others, the oldest first. */
+  /// The rejected messages of a page, then the others, the oldest first.
   static List<JsonObject> page(ChatPage page, List<Hash> pins, SkippedMessages skipped) {
     List<JsonObject> lines = new ArrayList<>();
     for (ChatMessage one : page.all()) {
@@ -49,7 +49,7 @@ final class ChatJson {
     return lines.reversed();
   }
 
-  /** A message with its decrypted content, and how it was encrypted. */
+  /// A message with its decrypted content, and how it was encrypted.
   static JsonObject message(ChatMessage message) {
     JsonObject json = JsonTrees.of(ApiJson::writeMessage, ChatMessages.read(message).message());
     // Reports a repeat under the id and the HLC timestamp of its first attempt.
@@ -57,7 +57,7 @@ final class ChatJson {
     return EncryptionFormat.put(putContent(json, message), ChatMessages.protection(message));
   }
 
-  /** Adds the decoded content, so that scripts need not parse the control field. */
+  /// Adds the decoded content, so that scripts need not parse the control field.
   private static JsonObject putContent(JsonObject json, ChatMessage message) {
     Content content = message.content();
     return switch (content.type()) {

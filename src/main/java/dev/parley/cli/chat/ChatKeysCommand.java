@@ -10,7 +10,7 @@ import dev.parley.crypto.Mnemonic;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.Callable;
 
-/** {@code parley chat keys}: the user's keys for encrypted messages. */
+/// `parley chat keys`: the user's keys for encrypted messages.
 final class ChatKeysCommand extends Command implements Callable<Integer> {
 
   private static final String YES = "Don't ask.";
@@ -25,7 +25,7 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
     subcommand("reset", Reset::new);
   }
 
-  /** Shows the key status when no subcommand is given. */
+  /// Shows the key status when no subcommand is given.
   @Override
   public Integer call() {
     try (BlockingClient link = chat.open()) {

@@ -15,10 +15,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Searches the local history, and syncs each chat with a hit once, so that the results reflect
- * recent edits and deletes. Run one search at a time.
- */
+/// Searches the local history, and syncs each chat with a hit once, so that the results reflect
+/// recent edits and deletes. Run one search at a time.
 final class CheckedSearch {
 
   private final ChatClientImpl client;
@@ -29,7 +27,7 @@ final class CheckedSearch {
     this.client = client;
   }
 
-  /** See {@link ChatClient#search(String, Recipient, Address, MessageFilter)}. */
+  /// See [ChatClient#search(String, Recipient, Address, MessageFilter)].
   Future<ChatPage> search(
       String words, @Nullable Recipient in, @Nullable Address author, MessageFilter filter) {
     return client
@@ -48,10 +46,8 @@ final class CheckedSearch {
         });
   }
 
-  /**
-   * Syncs a chat. If the node denies access, as for a group that the user has left, the local data
-   * is used.
-   */
+  /// Syncs a chat. If the node denies access, as for a group that the user has left, the local data
+  /// is used.
   private Future<Void> check(Recipient chat) {
     return client
         .messages(chat, MessageFilter.latest(1))
@@ -63,7 +59,7 @@ final class CheckedSearch {
         });
   }
 
-  /** Returns the failure after which the search stopped syncing, if any. */
+  /// Returns the failure after which the search stopped syncing, if any.
   @Nullable Throwable outage() {
     return outage;
   }

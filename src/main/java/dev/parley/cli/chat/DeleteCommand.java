@@ -7,7 +7,7 @@ import dev.parley.client.Sent;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** {@code parley chat delete}: deletes messages for everybody. */
+/// `parley chat delete`: deletes messages for everybody.
 final class DeleteCommand extends MessageCommand {
 
   private final Argument<List<String>> ids = parameters("ID", String.class, ID_HELP);
@@ -25,10 +25,8 @@ final class DeleteCommand extends MessageCommand {
         .delete(recipient, ids.get().stream().map(id -> wholeId(link, recipient, id)).toList());
   }
 
-  /**
-   * Prints the receipt without a plaintext warning, since a delete of own messages reveals only
-   * their ids.
-   */
+  /// Prints the receipt without a plaintext warning, since a delete of own messages reveals only
+  /// their ids.
   @Override
   void print(Sent sent) {
     chat.print(sent.receipt());

@@ -6,7 +6,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.Sent;
 import io.vertx.core.Future;
 
-/** {@code parley chat edit}: replaces the text of one of the user's messages. */
+/// `parley chat edit`: replaces the text of one of the user's messages.
 final class EditCommand extends MessageCommand {
 
   private final Argument<String> id = parameter("ID", String.class, ID_HELP);

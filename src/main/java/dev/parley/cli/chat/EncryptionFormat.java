@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the encryption state of messages, and advice for when encryption is not possible. */
+/// Formats the encryption state of messages, and advice for when encryption is not possible.
 final class EncryptionFormat {
 
   private EncryptionFormat() {}
@@ -33,11 +33,9 @@ final class EncryptionFormat {
     };
   }
 
-  /**
-   * Adds advice for the user to a failure.
-   *
-   * @param plain the option or command that sends plain text
-   */
+  /// Adds advice for the user to a failure.
+  ///
+  /// @param plain the option or command that sends plain text
   static RuntimeException advise(RuntimeException failure, @Nullable String plain) {
     if (failure instanceof MissingKeysException missing) {
       return new Failure("not sent. " + Notices.of(KeyStatus.of(missing)), missing);
@@ -51,7 +49,7 @@ final class EncryptionFormat {
     return failure;
   }
 
-  /** Warnings about a sent message; empty if all its readers can decrypt it. */
+  /// Warnings about a sent message; empty if all its readers can decrypt it.
   static List<String> remarks(Sent sent) {
     List<String> remarks = new ArrayList<>();
     if (!sent.isEncrypted()) {

@@ -19,12 +19,12 @@ import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Live events as JSON: the cursor, the type, and the fields that the HTTP API has for it. */
+/// Live events as JSON: the cursor, the type, and the fields that the HTTP API has for it.
 final class EventJson {
 
   private EventJson() {}
 
-  /** Converts an event to JSON; empty if it is not meant to be printed. */
+  /// Converts an event to JSON; empty if it is not meant to be printed.
   static Optional<JsonObject> of(ChatEvent event, Address self) {
     JsonObject json = new JsonObject().put("cursor", event.cursor());
     return switch (event) {

@@ -12,7 +12,7 @@ import io.vertx.core.Future;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat events}: prints live events for scripts. */
+/// `parley chat events`: prints live events for scripts.
 final class EventsCommand extends Command implements Callable<Void> {
 
   private final ChatCommand chat;

@@ -10,7 +10,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.function.Consumer;
 
-/** {@code parley chat fetch}: fetches all accepted chats into the history. */
+/// `parley chat fetch`: fetches all accepted chats into the history.
 final class FetchCommand extends Command implements Runnable {
 
   private final ChatCommand chat;

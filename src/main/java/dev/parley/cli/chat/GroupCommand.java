@@ -31,7 +31,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat group}: makes and changes groups. */
+/// `parley chat group`: makes and changes groups.
 final class GroupCommand extends Command {
 
   private static final String GROUP = "GROUP";
@@ -384,10 +384,8 @@ final class GroupCommand extends Command {
     chat.print(link.await(link.client().groups().send(undo)));
   }
 
-  /**
-   * Sends a group change that may end an admin's links, asking first if it would confirm very many
-   * joins.
-   */
+  /// Sends a group change that may end an admin's links, asking first if it would confirm very many
+  /// joins.
   private void change(
       BlockingClient link, boolean yes, Function<GroupClientImpl, Future<Receipt>> change) {
     LinkActions actions = new LinkActions(this, link.client(), chat.json(), yes);
@@ -395,7 +393,7 @@ final class GroupCommand extends Command {
     chat.print(receipt);
   }
 
-  /** Says what newcomers see. A failure is ignored, since the add or the link has succeeded. */
+  /// Says what newcomers see. A failure is ignored, since the add or the link has succeeded.
   static void explainHistory(ChatCommand chat, BlockingClient link, Hash group) {
     GroupDetails details =
         chat.json() ? null : link.await(link.chat().group(group).otherwiseEmpty());

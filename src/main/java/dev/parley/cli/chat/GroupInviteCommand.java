@@ -10,7 +10,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat group invite}: makes, lists and revokes the links of a group. */
+/// `parley chat group invite`: makes, lists and revokes the links of a group.
 final class GroupInviteCommand extends Command implements Runnable {
 
   private final ChatCommand chat;

@@ -6,7 +6,7 @@ import dev.parley.cli.shell.Command;
 import dev.parley.client.network.GroupListing;
 import java.util.List;
 
-/** {@code parley chat groups}: shows the groups that every member of the network may join. */
+/// `parley chat groups`: shows the groups that every member of the network may join.
 final class GroupsCommand extends Command implements Runnable {
 
   private final ChatCommand chat;

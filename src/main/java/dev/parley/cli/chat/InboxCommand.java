@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** {@code parley chat inbox}: lists conversations. */
+/// `parley chat inbox`: lists conversations.
 final class InboxCommand extends Command implements Runnable {
 
   private static final int NEWEST_REQUESTS = 10;

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat join}: joins a listed group, or follows a link. */
+/// `parley chat join`: joins a listed group, or follows a link.
 final class JoinCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
@@ -117,10 +117,8 @@ final class JoinCommand extends Command implements Runnable {
     }
   }
 
-  /**
-   * Joins by a link. If it is used up but the user is already a member, the error says so, since no
-   * new link is needed.
-   */
+  /// Joins by a link. If it is used up but the user is already a member, the error says so, since
+  /// no new link is needed.
   private LinkPreview join(BlockingClient node, JoinLink link) {
     try {
       LinkClient links = node.chat().links();
@@ -141,10 +139,8 @@ final class JoinCommand extends Command implements Runnable {
     return URI.create(node.client().urls().getFirst().toString().replaceFirst("/$", ""));
   }
 
-  /**
-   * Saves the node in the key file. A write failure does not fail the command, since the link is
-   * already redeemed.
-   */
+  /// Saves the node in the key file. A write failure does not fail the command, since the link is
+  /// already redeemed.
   private boolean remember(BlockingClient node) {
     Account account = chat.keyFile().account();
     URI url = url(node);
@@ -182,10 +178,8 @@ final class JoinCommand extends Command implements Runnable {
     }
   }
 
-  /**
-   * Publishes the user's identity, without which nobody can encrypt for the user. The network may
-   * have purged an earlier one.
-   */
+  /// Publishes the user's identity, without which nobody can encrypt for the user. The network may
+  /// have purged an earlier one.
   private void publishIdentity(
       BlockingClient node, JoinLink link, LinkPreview joined, boolean isWaiting) {
     OwnKeys keys = node.encrypted().keys();
@@ -204,7 +198,7 @@ final class JoinCommand extends Command implements Runnable {
     return !node.await(node.encrypted().names(List.of(node.client().address()))).isEmpty();
   }
 
-  /** Asks until the name is valid. An empty answer sets none. */
+  /// Asks until the name is valid. An empty answer sets none.
   private void askForName(BlockingClient node, JoinLink link) {
     while (true) {
       err().print("Your name, as others see it: ");

@@ -41,11 +41,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The interactive {@code parley chat}, and an example of the library's public API. The console's
- * thread handles typed lines, and a second thread prints the client's events. The event stream
- * reconnects by itself, and the {@link Outbox} keeps typed texts until a node has them.
- */
+/// The interactive `parley chat`, and an example of the library's public API. The console's thread
+/// handles typed lines, and a second thread prints the client's events. The event stream reconnects
+/// by itself, and the [Outbox] keeps typed texts until a node has them.
 final class LineChat implements Outbox.Listener {
 
   static final List<String> COMMANDS =
@@ -75,13 +73,13 @@ final class LineChat implements Outbox.Listener {
   private final Supplier<Future<List<GroupListing>>> autoJoin;
   private final Outbox outbox;
 
-  /** The outbox entries whose delay has been reported. */
+  /// The outbox entries whose delay has been reported.
   private final Set<Hash> delayed = ConcurrentHashMap.newKeySet();
 
-  /** The chats whose new messages have been announced since they were last open. */
+  /// The chats whose new messages have been announced since they were last open.
   private final Set<Recipient> announced = new HashSet<>();
 
-  /** The open chat and its last printed page. */
+  /// The open chat and its last printed page.
   private @Nullable Recipient openChat;
 
   private @Nullable ChatPage page;
@@ -91,9 +89,7 @@ final class LineChat implements Outbox.Listener {
   private boolean isOffline;
   private volatile boolean hasFailed;
 
-  /**
-   * @param autoJoin joins the groups for everyone that the user is not in yet
-   */
+  /// @param autoJoin joins the groups for everyone that the user is not in yet
   LineChat(
       ChatClient client,
       LineConsole console,
@@ -108,7 +104,7 @@ final class LineChat implements Outbox.Listener {
     this.outbox = Outbox.create(client, this);
   }
 
-  /** Runs until the user quits, and returns the exit code. */
+  /// Runs until the user quits, and returns the exit code.
   int run() throws InterruptedException {
     try (BlockingEvents events = new BlockingEvents(client.events())) {
       // Waits for the first event, after which the stream misses no message.
@@ -128,10 +124,8 @@ final class LineChat implements Outbox.Listener {
     }
   }
 
-  /**
-   * Waits for pending transfers, and reports unsent messages. A script exits with an error if any
-   * of its lines has failed.
-   */
+  /// Waits for pending transfers, and reports unsent messages. A script exits with an error if any
+  /// of its lines has failed.
   private int finish(int exitCode) {
     Future<?> transfers = Future.join(outbox.flush(), downloads, receipts);
     await(
@@ -208,10 +202,8 @@ final class LineChat implements Outbox.Listener {
     markRead(requireNonNull(page).readPosition());
   }
 
-  /**
-   * Closes the open chat, so that after a mistyped command or name the next line is not sent to the
-   * wrong chat.
-   */
+  /// Closes the open chat, so that after a mistyped command or name the next line is not sent to
+  /// the wrong chat.
   private synchronized void closeChat() {
     if (openChat != null) {
       notice("Closed the chat.");
@@ -259,7 +251,7 @@ final class LineChat implements Outbox.Listener {
     }
   }
 
-  /** Downloads in the background, so that the user can go on typing. */
+  /// Downloads in the background, so that the user can go on typing.
   private void save(ChatMessage message, Path directory) {
     for (FileDownload file : message.downloads()) {
       downloads =
@@ -369,10 +361,8 @@ final class LineChat implements Outbox.Listener {
     }
   }
 
-  /**
-   * Sends a read receipt in the background, so that a hanging node does not block the input. A
-   * failed one is not retried, since the next supersedes it.
-   */
+  /// Sends a read receipt in the background, so that a hanging node does not block the input. A
+  /// failed one is not retried, since the next supersedes it.
   private void markRead(long position) {
     if (position > 0 && sendsReceipts.getAsBoolean()) {
       Recipient chat = requireNonNull(openChat);

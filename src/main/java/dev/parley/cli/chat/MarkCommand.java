@@ -10,7 +10,7 @@ import dev.parley.client.Recipient;
 import dev.parley.protocol.clock.Hlc;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat mark}: moves the user's read position. */
+/// `parley chat mark`: moves the user's read position.
 final class MarkCommand extends Command implements Runnable {
 
   private final ChatCommand chat;

@@ -18,12 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Finds the formatting and the mentions in a text, unless the user passes {@code --literal}. */
+/// Finds the formatting and the mentions in a text, unless the user passes `--literal`.
 final class MarkupOption {
 
-  /**
-   * How many members of a large channel can be mentioned by name. All can be mentioned by address.
-   */
+  /// How many members of a large channel can be mentioned by name. All can be mentioned by address.
   private static final int NAMED_MEMBERS = 500;
 
   private final Command command;
@@ -45,7 +43,7 @@ final class MarkupOption {
     return parse(link.chat(), chat, text, warning -> command.err().println(Printable.of(warning)));
   }
 
-  /** Asks the node for the members and their names only if the text may mention somebody. */
+  /// Asks the node for the members and their names only if the text may mention somebody.
   static Markup parse(ChatClient client, Recipient chat, String text, Consumer<String> warn) {
     Map<Address, Role> members = TypedText.mayMention(text) ? members(client, chat) : Map.of();
     Map<Address, String> names =
@@ -57,7 +55,7 @@ final class MarkupOption {
     return typed.markup();
   }
 
-  /** Falls back to the last known members, so that a text can be queued offline. */
+  /// Falls back to the last known members, so that a text can be queued offline.
   private static Map<Address, Role> members(ChatClient client, Recipient chat) {
     if (chat instanceof Recipient.Peer peer) {
       return Map.of(peer.address(), Role.MEMBER);

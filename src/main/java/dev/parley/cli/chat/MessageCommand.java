@@ -10,7 +10,7 @@ import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 
-/** A command that acts on messages of a chat, which the user names by their ids. */
+/// A command that acts on messages of a chat, which the user names by their ids.
 abstract class MessageCommand extends Command implements Runnable {
 
   static final String ID_HELP = "The beginning of the message's id, which `read --ids` shows.";

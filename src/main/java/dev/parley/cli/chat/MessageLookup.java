@@ -18,27 +18,25 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/** Finds the message of a chat whose id begins with what a user has typed. */
+/// Finds the message of a chat whose id begins with what a user has typed.
 record MessageLookup(ChatClient client, Recipient with) {
 
   private static final int PAGE = 500;
   private static final int SHOWN_DIGITS = 8;
 
-  /** The prefix of a message's id, which users type to select it. */
+  /// The prefix of a message's id, which users type to select it.
   static String id(Hash message) {
     return message.toHex().substring(0, SHOWN_DIGITS);
   }
 
-  /**
-   * Finds a message with a file.
-   *
-   * @param id empty for the latest one
-   */
+  /// Finds a message with a file.
+  ///
+  /// @param id empty for the latest one
   ChatMessage file(String id) {
     return find("file", id, message -> !message.files().isEmpty());
   }
 
-  /** Expands a prefix to a full message id. A full id needs no request. */
+  /// Expands a prefix to a full message id. A full id needs no request.
   Hash wholeId(String id) {
     if (!id.matches("[0-9a-f]{4,64}")) {
       throw new Failure(
@@ -67,7 +65,7 @@ record MessageLookup(ChatClient client, Recipient with) {
         "there is no " + noun + ' ' + (id.isEmpty() ? "in this chat" : "with the id " + id));
   }
 
-  /** Saves the files of a message. If some are lost, it fails after saving the others. */
+  /// Saves the files of a message. If some are lost, it fails after saving the others.
   void save(
       ChatMessage message,
       Path directory,

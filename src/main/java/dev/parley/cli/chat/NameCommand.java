@@ -10,7 +10,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat name}: shows and changes the names that users give themselves. */
+/// `parley chat name`: shows and changes the names that users give themselves.
 final class NameCommand extends Command implements Runnable {
 
   private final ChatCommand chat;

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat newkeys}: lists who has a new key, or accepts one. */
+/// `parley chat newkeys`: lists who has a new key, or accepts one.
 final class NewKeysCommand extends Command implements Runnable {
   private final ChatCommand chat;
 
@@ -57,7 +57,7 @@ final class NewKeysCommand extends Command implements Runnable {
     }
   }
 
-  /** Finds a key change by the name or the address of the old key. */
+  /// Finds a key change by the name or the address of the old key.
   static NewKey find(BlockingClient link, String person) {
     KeyChanges changes = link.await(link.encrypted().readKeyChanges());
     Address old =
@@ -71,7 +71,7 @@ final class NewKeysCommand extends Command implements Runnable {
     return "parley chat newkeys --accept " + change.old();
   }
 
-  /** Returns the notices about key changes in one chat. */
+  /// Returns the notices about key changes in one chat.
   static List<String> notices(BlockingClient link, Recipient with) {
     return link.await(
         NewKeyCommands.notices(
@@ -83,7 +83,7 @@ final class NewKeysCommand extends Command implements Runnable {
                     : "parley chat group replace " + one.old() + " " + with));
   }
 
-  /** Returns the notices about key changes of some dialog peers. */
+  /// Returns the notices about key changes of some dialog peers.
   static List<String> notices(BlockingClient link, Set<Address> peers) {
     return link.await(
         link.chat()

@@ -5,7 +5,7 @@ import dev.parley.cli.shell.Command;
 import dev.parley.client.MessageFilter;
 import org.jspecify.annotations.Nullable;
 
-/** The options that select a page of a list. */
+/// The options that select a page of a list.
 final class PageOptions {
 
   private final Argument<Integer> limit;
@@ -32,7 +32,7 @@ final class PageOptions {
     return after.get();
   }
 
-  /** Selects this page of messages, newest first. */
+  /// Selects this page of messages, newest first.
   MessageFilter messages() {
     return MessageFilter.latest(limit()).next(after());
   }

@@ -13,20 +13,18 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat picture} and {@code parley chat group picture}. */
+/// `parley chat picture` and `parley chat group picture`.
 final class PictureCommand extends Command implements Callable<Integer> {
 
-  /**
-   * The size limit of the input file. It exceeds that of a picture, since stripping metadata may
-   * shrink the file enough.
-   */
+  /// The size limit of the input file. It exceeds that of a picture, since stripping metadata may
+  /// shrink the file enough.
   private static final int MAX_FILE_BYTES = 1 << 20;
 
   private static final String HINT = "; the web client can crop and shrink any photo";
 
   private final ChatCommand chat;
 
-  /** The group whose picture is set, or null for the user's own picture. */
+  /// The group whose picture is set, or null for the user's own picture.
   private final @Nullable Argument<String> group;
 
   private final Argument<@Nullable Path> file;

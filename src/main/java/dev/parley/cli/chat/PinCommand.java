@@ -7,7 +7,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.protocol.Hash;
 
-/** {@code parley chat pin} and {@code unpin}: changes the pinned messages of a group. */
+/// `parley chat pin` and `unpin`: changes the pinned messages of a group.
 final class PinCommand extends Command implements Runnable {
 
   private final ChatCommand chat;

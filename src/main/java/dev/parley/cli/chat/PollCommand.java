@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat poll}: sends a poll or an event. */
+/// `parley chat poll`: sends a poll or an event.
 final class PollCommand extends MessageCommand {
 
   private final Argument<String> question =

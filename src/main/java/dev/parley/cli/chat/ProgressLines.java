@@ -8,7 +8,7 @@ import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/** Prints the progress of files every few seconds: "sending ferry.mp4: 42 % of 98.3 MB". */
+/// Prints the progress of files every few seconds: "sending ferry.mp4: 42 % of 98.3 MB".
 final class ProgressLines {
 
   private final Progress progress;

@@ -8,7 +8,7 @@ import dev.parley.client.Sent;
 import io.vertx.core.Future;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat react}: adds or removes a reaction to a message. */
+/// `parley chat react`: adds or removes a reaction to a message.
 final class ReactCommand extends MessageCommand {
 
   private final Argument<String> id = parameter("ID", String.class, ID_HELP);

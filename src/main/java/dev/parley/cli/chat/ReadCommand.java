@@ -24,7 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code parley chat read}: prints a page of messages. */
+/// `parley chat read`: prints a page of messages.
 final class ReadCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
@@ -101,10 +101,8 @@ final class ReadCommand extends Command implements Runnable {
             new ReadResultImpl<>(new ChatPageImpl(all, List.of(), null, null, 0, true), null));
   }
 
-  /**
-   * Explains undecryptable messages if the device is missing the user's own secret, which no other
-   * member can supply.
-   */
+  /// Explains undecryptable messages if the device is missing the user's own secret, which no other
+  /// member can supply.
   private void explainOwnKeys(BlockingClient link, ChatPage page) {
     if (page.all().stream()
             .anyMatch(one -> ChatMessages.protection(one) instanceof Protection.Unreadable)

@@ -10,7 +10,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Optional;
 
-/** {@code parley chat safety}: shows the safety number that two people compare. */
+/// `parley chat safety`: shows the safety number that two people compare.
 final class SafetyCommand extends Command implements Runnable {
 
   private final ChatCommand chat;

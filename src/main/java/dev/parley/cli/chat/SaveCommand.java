@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat save}: saves the files of a message. */
+/// `parley chat save`: saves the files of a message.
 final class SaveCommand extends Command implements Runnable {
 
   private final ChatCommand chat;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat search}: searches the message history stored on this device. */
+/// `parley chat search`: searches the message history stored on this device.
 final class SearchCommand extends Command implements Runnable {
 
   private final ChatCommand chat;

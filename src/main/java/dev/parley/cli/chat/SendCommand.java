@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat send}: sends one message. */
+/// `parley chat send`: sends one message.
 final class SendCommand extends Command implements Callable<Void> {
 
   private final ChatCommand chat;

@@ -9,13 +9,13 @@ import dev.parley.protocol.records.Identity;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds out whether another member of a private network has a name, or one that looks the same. */
+/// Finds out whether another member of a private network has a name, or one that looks the same.
 final class TakenNames {
   static final String MESSAGE = "Another member has this name, or one that looks the same.";
 
   private TakenNames() {}
 
-  /** Checks the new name of a member. The user's current name is never taken. */
+  /// Checks the new name of a member. The user's current name is never taken.
   static boolean isTaken(BlockingClient node, String name) {
     if (name.isBlank() || !isMember(node)) {
       return false;
@@ -35,9 +35,7 @@ final class TakenNames {
     return !holders.isEmpty() && !holders.contains(node.client().address());
   }
 
-  /**
-   * Checks the name of a user who follows a link. An invalid link is left for the join to report.
-   */
+  /// Checks the name of a user who follows a link. An invalid link is left for the join to report.
   static boolean isTaken(BlockingClient node, String name, JoinLink link) {
     // The node's search also finds the own name of a user who is a member already.
     return node.await(node.chat().links().isNameTaken(link, name).otherwise(false))

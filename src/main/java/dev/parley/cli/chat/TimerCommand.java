@@ -11,7 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley chat timer}: shows or sets the timer of disappearing messages. */
+/// `parley chat timer`: shows or sets the timer of disappearing messages.
 final class TimerCommand extends Command implements Runnable {
 
   private final ChatCommand chat;

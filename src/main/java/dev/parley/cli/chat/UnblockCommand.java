@@ -6,7 +6,7 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.client.chat.NameResolver;
 
-/** {@code parley chat unblock}: shows a blocked user's messages again. */
+/// `parley chat unblock`: shows a blocked user's messages again.
 final class UnblockCommand extends Command implements Runnable {
 
   private final ChatCommand chat;

@@ -8,10 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Finds the groups in which an unread message mentions the user. A node can't know that, so each
- * group costs a request.
- */
+/// Finds the groups in which an unread message mentions the user. A node can't know that, so each
+/// group costs a request.
 final class UnreadMentions {
 
   private static final int GROUPS = 20;
@@ -19,7 +17,7 @@ final class UnreadMentions {
 
   private UnreadMentions() {}
 
-  /** Looks at the latest messages of the first groups that have unread ones. */
+  /// Looks at the latest messages of the first groups that have unread ones.
   static Set<Recipient> in(BlockingClient link, List<Conversation> lines) {
     return lines.stream()
         .filter(line -> line.peer() == null && line.unread() > 0)
@@ -29,10 +27,8 @@ final class UnreadMentions {
         .collect(Collectors.toSet());
   }
 
-  /**
-   * Whether a group has an unread mention. Failures are ignored, so that one unreadable group does
-   * not break the inbox.
-   */
+  /// Whether a group has an unread mention. Failures are ignored, so that one unreadable group does
+  /// not break the inbox.
   private static boolean hasMention(BlockingClient link, Conversation line) {
     MessageFilter unread = MessageFilter.latest(Math.min(line.unread(), MESSAGES));
     return link.await(

@@ -8,7 +8,7 @@ import dev.parley.client.Sent;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** {@code parley chat vote}: casts or retracts a vote in a poll. */
+/// `parley chat vote`: casts or retracts a vote in a poll.
 final class VoteCommand extends MessageCommand {
 
   private final Argument<String> id = parameter("ID", String.class, ID_HELP);

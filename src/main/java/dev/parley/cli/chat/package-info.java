@@ -1,4 +1,4 @@
-/** The {@code parley chat} commands, which send and read messages from terminals and scripts. */
+/// The `parley chat` commands, which send and read messages from terminals and scripts.
 @NullMarked
 package dev.parley.cli.chat;
 

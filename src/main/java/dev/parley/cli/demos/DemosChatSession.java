@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** The interactive chat on a Demos server: sends typed lines and shows what arrives. */
+/// The interactive chat on a Demos server: sends typed lines and shows what arrives.
 final class DemosChatSession implements Callable<Integer> {
 
   static final List<String> NAMES = List.of("/to", "/peers", "/help", "/quit");
@@ -30,9 +30,7 @@ final class DemosChatSession implements Callable<Integer> {
   private final AtomicReference<@Nullable String> current;
   private volatile boolean over;
 
-  /**
-   * @param current holds the recipient of typed lines
-   */
+  /// @param current holds the recipient of typed lines
   DemosChatSession(
       DemosLink<SignalingClient> link,
       AtomicReference<@Nullable String> current,
@@ -44,7 +42,7 @@ final class DemosChatSession implements Callable<Integer> {
     this.output = output;
   }
 
-  /** Runs until the user quits; returns the exit code. */
+  /// Runs until the user quits; returns the exit code.
   @Override
   public Integer call() throws InterruptedException {
     output.say("You are " + Printable.of(link.client().id()) + ". /help shows what you can type.");
@@ -70,7 +68,7 @@ final class DemosChatSession implements Callable<Integer> {
     }
   }
 
-  /** Runs a line. The chat continues after a failure. */
+  /// Runs a line. The chat continues after a failure.
   private void tryToExecute(String line) {
     try {
       execute(line);

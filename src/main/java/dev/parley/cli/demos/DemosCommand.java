@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley demos}: a client of Demos messaging servers. */
+/// `parley demos`: a client of Demos messaging servers.
 public final class DemosCommand extends Command {
 
   public DemosCommand() {
@@ -131,7 +131,7 @@ public final class DemosCommand extends Command {
         : "sent";
   }
 
-  /** Options that end listening. */
+  /// Options that end listening.
   static final class Until {
 
     private final Argument<Long> count;
@@ -161,10 +161,8 @@ public final class DemosCommand extends Command {
     }
   }
 
-  /**
-   * Creates an output that throws if a line cannot be written, so that the message is not marked as
-   * read.
-   */
+  /// Creates an output that throws if a line cannot be written, so that the message is not marked
+  /// as read.
   static DemosOutput output(PrintWriter out, boolean json) {
     return new DemosOutput(
         line -> {

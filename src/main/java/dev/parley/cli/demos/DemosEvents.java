@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Turns events of a signaling server into lines of output. */
+/// Turns events of a signaling server into lines of output.
 final class DemosEvents implements SignalingListener {
 
   private static final Duration RECENT = Duration.ofMinutes(1);
@@ -22,9 +22,7 @@ final class DemosEvents implements SignalingListener {
   private final DemosMail mail;
   private final Predicate<String> missed;
 
-  /**
-   * @param missed selects the peers whose disconnection is shown, since a server reports all
-   */
+  /// @param missed selects the peers whose disconnection is shown, since a server reports all
   DemosEvents(DemosOutput output, DemosMail mail, Predicate<String> missed) {
     this.output = output;
     this.mail = mail;
@@ -48,7 +46,7 @@ final class DemosEvents implements SignalingListener {
     return mail.arrived(json, message.retained());
   }
 
-  /** Formats a message for output. */
+  /// Formats a message for output.
   static Line line(JsonObject json) {
     if (json.getString("event").equals("unreadable")) {
       String from = Printable.of(json.getString("peer"));
@@ -59,7 +57,7 @@ final class DemosEvents implements SignalingListener {
     return new Line(time(json) + from + "> " + Printable.of(json.getString("text")), json);
   }
 
-  /** The time of an older message, otherwise an empty string. */
+  /// The time of an older message, otherwise an empty string.
   private static String time(JsonObject json) {
     String stored = json.getString("stored");
     boolean old = stored != null && Instant.parse(stored).isBefore(Instant.now().minus(RECENT));

@@ -18,16 +18,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/**
- * Received messages that were not shown yet, one file each. The original servers delete a message
- * as soon as they have sent it, even to a command that only wanted to send one. A file is deleted
- * when its message was printed.
- */
+/// Received messages that were not shown yet, one file each. The original servers delete a message
+/// as soon as they have sent it, even to a command that only wanted to send one. A file is deleted
+/// when its message was printed.
 final class DemosInbox {
 
   private static final long MAX_BYTES = 64L * 1024 * 1024;
 
-  /** The minimum disk space that a file is assumed to occupy. */
+  /// The minimum disk space that a file is assumed to occupy.
   private static final long BLOCK = 4_096;
 
   record Kept(Path file, JsonObject message) {
@@ -45,11 +43,9 @@ final class DemosInbox {
   private final Deque<Path> listed = new ArrayDeque<>();
   private long lastName;
 
-  /**
-   * The inbox of one account.
-   *
-   * @param all the folder with the inboxes of all accounts
-   */
+  /// The inbox of one account.
+  ///
+  /// @param all the folder with the inboxes of all accounts
   DemosInbox(Path all, URI server, String account) {
     String host = server.getHost().equals("localhost") ? "127.0.0.1" : server.getHost();
     String name = host.toLowerCase(Locale.ROOT) + "\n" + server.getPort() + "\n" + account;
@@ -57,7 +53,7 @@ final class DemosInbox {
     this.folder = all.resolve(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + "");
   }
 
-  /** Stores a message; it is on the disk when this returns. */
+  /// Stores a message; it is on the disk when this returns.
   synchronized void keep(JsonObject message) throws IOException {
     byte[] content = message.encode().getBytes(StandardCharsets.UTF_8);
     if (size() + content.length > MAX_BYTES) {
@@ -95,7 +91,7 @@ final class DemosInbox {
     }
   }
 
-  /** The message files, oldest first: their names begin with the time. */
+  /// The message files, oldest first: their names begin with the time.
   private TreeSet<Path> files() throws IOException {
     TreeSet<Path> files = new TreeSet<>();
     if (Files.isDirectory(folder)) {

@@ -15,7 +15,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.function.Function;
 
-/** {@code parley demos keys}: the seed file from which all keys are derived. */
+/// `parley demos keys`: the seed file from which all keys are derived.
 final class DemosKeysCommand extends Command {
 
   DemosKeysCommand() {

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley demos l2ps}: a client of L2PS servers. */
+/// `parley demos l2ps`: a client of L2PS servers.
 final class DemosL2psCommand extends Command {
 
   DemosL2psCommand() {
@@ -143,7 +143,7 @@ final class DemosL2psCommand extends Command {
     }
   }
 
-  /** The options for server and network. */
+  /// The options for server and network.
   static final class Target {
 
     private final Command command;
@@ -191,11 +191,9 @@ final class DemosL2psCommand extends Command {
       }
     }
 
-    /**
-     * Connects and registers.
-     *
-     * @param networkKey null if no messages are shown
-     */
+    /// Connects and registers.
+    ///
+    /// @param networkKey null if no messages are shown
     private DemosLink<L2psClient> open(DemosOutput output, @Nullable NetworkKey networkKey) {
       Vertx vertx = Await.vertx();
       try {
@@ -235,7 +233,7 @@ final class DemosL2psCommand extends Command {
     }
   }
 
-  /** Turns events of an L2PS server into output. */
+  /// Turns events of an L2PS server into output.
   private record L2psEvents(DemosOutput output, DemosMail mail) implements L2psListener {
 
     @Override

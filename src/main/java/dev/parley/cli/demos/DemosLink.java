@@ -8,7 +8,7 @@ import io.vertx.core.Vertx;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A connected client of a Demos server, with its incoming messages. */
+/// A connected client of a Demos server, with its incoming messages.
 final class DemosLink<C> implements AutoCloseable {
 
   private final Vertx vertx;
@@ -17,9 +17,7 @@ final class DemosLink<C> implements AutoCloseable {
   private final Supplier<Future<Void>> closing;
   private final ShutdownHook exit;
 
-  /**
-   * @param closing closes the client; completes when all received messages are stored or shown
-   */
+  /// @param closing closes the client; completes when all received messages are stored or shown
   DemosLink(Vertx vertx, C client, DemosMail mail, Supplier<Future<Void>> closing) {
     this.vertx = vertx;
     this.client = client;
@@ -28,12 +26,10 @@ final class DemosLink<C> implements AutoCloseable {
     this.exit = new ShutdownHook(this::disconnect);
   }
 
-  /**
-   * Waits for a client to connect. If the server limits the rate of connections, this waits and
-   * tries again, so that a script with a hundred messages gets slow but doesn't fail.
-   *
-   * @param notices receives the reason for waiting
-   */
+  /// Waits for a client to connect. If the server limits the rate of connections, this waits and
+  /// tries again, so that a script with a hundred messages gets slow but doesn't fail.
+  ///
+  /// @param notices receives the reason for waiting
   static void connect(Supplier<Future<Void>> connecting, Consumer<String> notices) {
     while (true) {
       try {

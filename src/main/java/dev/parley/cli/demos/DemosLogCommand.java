@@ -30,7 +30,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley demos log}: prints and verifies the audit log of a node's Demos servers. */
+/// `parley demos log`: prints and verifies the audit log of a node's Demos servers.
 final class DemosLogCommand extends Command implements Callable<Integer> {
 
   private static final int CHANGED = 1;
@@ -152,7 +152,7 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
     return summary.problems() == 0;
   }
 
-  /** The accepted signers: the node to which the directory belongs, and those of --signer. */
+  /// The accepted signers: the node to which the directory belongs, and those of --signer.
   private Set<String> trusted() {
     Set<String> names = new TreeSet<>();
     for (String signer : signers.get()) {

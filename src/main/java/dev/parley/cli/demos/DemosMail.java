@@ -10,13 +10,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Passes messages from the server to the output. A command that shows no messages leaves them on
- * the server, or stores them in the inbox if the server has deleted them.
- */
+/// Passes messages from the server to the output. A command that shows no messages leaves them on
+/// the server, or stores them in the inbox if the server has deleted them.
 final class DemosMail {
 
-  /** How often to look for messages that other commands have put into the inbox. */
+  /// How often to look for messages that other commands have put into the inbox.
   private static final long LOOK_MS = 1_000;
 
   private final Vertx vertx;
@@ -31,11 +29,9 @@ final class DemosMail {
     this.format = format;
   }
 
-  /**
-   * Handles an incoming message. The future succeeds when the server may delete it.
-   *
-   * @param retained whether the server still stores the message
-   */
+  /// Handles an incoming message. The future succeeds when the server may delete it.
+  ///
+  /// @param retained whether the server still stores the message
   Future<Void> arrived(JsonObject message, boolean retained) {
     return retained
         ? output.message(format.apply(message))
@@ -57,7 +53,7 @@ final class DemosMail {
     output.end();
   }
 
-  /** Waits for the next message or notice and prints it; true if it was a message. */
+  /// Waits for the next message or notice and prints it; true if it was a message.
   boolean print(long millis) throws InterruptedException {
     Optional<Kept> kept = output.isReading() ? inbox.oldest() : Optional.empty();
     if (kept.isPresent()) {

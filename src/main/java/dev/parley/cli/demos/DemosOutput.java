@@ -18,10 +18,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A bounded queue of lines from a client's event loop to the thread that prints them, since the
- * event loop must not wait for a terminal. When it is full, notices are dropped.
- */
+/// A bounded queue of lines from a client's event loop to the thread that prints them, since the
+/// event loop must not wait for a terminal. When it is full, notices are dropped.
 final class DemosOutput {
 
   private static final int MAX_LINES = 1_024;
@@ -29,11 +27,9 @@ final class DemosOutput {
 
   record Line(String text, JsonObject json) {}
 
-  /**
-   * A queued line.
-   *
-   * @param done completes when the line was printed; null for notices
-   */
+  /// A queued line.
+  ///
+  /// @param done completes when the line was printed; null for notices
   private record Queued(@Nullable Line line, @Nullable Promise<Void> done) {}
 
   private static final Queued WAKE = new Queued(null, null);
@@ -45,15 +41,13 @@ final class DemosOutput {
   private volatile boolean reading;
   private volatile boolean away;
 
-  /**
-   * @param printer prints a line, or throws
-   */
+  /// @param printer prints a line, or throws
   DemosOutput(Consumer<String> printer, boolean json) {
     this.printer = printer;
     this.json = json;
   }
 
-  /** Starts to accept messages, which the caller will print. */
+  /// Starts to accept messages, which the caller will print.
   DemosOutput reading() {
     reading = true;
     return this;
@@ -63,7 +57,7 @@ final class DemosOutput {
     return reading;
   }
 
-  /** Stops accepting messages; those that were not printed fail. */
+  /// Stops accepting messages; those that were not printed fail.
   void end() {
     boolean quiet = false;
     try {
@@ -89,7 +83,7 @@ final class DemosOutput {
     return new Failure("messages are not being read now");
   }
 
-  /** Queues a message; the future succeeds when it was printed. */
+  /// Queues a message; the future succeeds when it was printed.
   synchronized Future<Void> message(Line line) {
     if (!reading) {
       return Future.failedFuture(unread());
@@ -105,7 +99,7 @@ final class DemosOutput {
     return done.future();
   }
 
-  /** Queues a notice, or drops it if the queue is full. */
+  /// Queues a notice, or drops it if the queue is full.
   void notice(String text, JsonObject object) {
     lines.offer(new Queued(new Line(text, object), null));
   }
@@ -129,12 +123,12 @@ final class DemosOutput {
             .put("details", error.details()));
   }
 
-  /** Makes {@link #print} return. */
+  /// Makes [#print] return.
   void wake() {
     lines.offer(WAKE);
   }
 
-  /** Waits for the next line and prints it; true if it was a message. */
+  /// Waits for the next line and prints it; true if it was a message.
   boolean print(long millis) throws InterruptedException {
     Queued next = lines.poll(millis, TimeUnit.MILLISECONDS);
     if (next == null || next == WAKE) {
@@ -151,11 +145,9 @@ final class DemosOutput {
     return shown;
   }
 
-  /**
-   * Prints a message, unless the output has stopped.
-   *
-   * @param markShown marks the message as shown
-   */
+  /// Prints a message, unless the output has stopped.
+  ///
+  /// @param markShown marks the message as shown
   boolean show(Line message, Runnable markShown) {
     printing.lock();
     try {

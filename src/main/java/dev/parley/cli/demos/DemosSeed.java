@@ -13,7 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 
-/** The option for the seed file, from which all keys for Demos servers are derived. */
+/// The option for the seed file, from which all keys for Demos servers are derived.
 final class DemosSeed {
 
   private final Argument<Path> file;
@@ -37,7 +37,7 @@ final class DemosSeed {
     return path().resolveSibling(path().getFileName() + ".peers");
   }
 
-  /** The folder of received messages that were not shown yet. */
+  /// The folder of received messages that were not shown yet.
   Path inboxPath() {
     return path().resolveSibling(path().getFileName() + ".inbox");
   }
@@ -66,7 +66,7 @@ final class DemosSeed {
     }
   }
 
-  /** Reads a secret from a file of hex digits. */
+  /// Reads a secret from a file of hex digits.
   static byte[] secret(Path file) throws NoSuchFileException {
     try {
       return HexSecretFile.read(file);

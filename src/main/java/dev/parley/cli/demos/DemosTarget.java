@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The options for the signaling server and the user's name. */
+/// The options for the signaling server and the user's name.
 final class DemosTarget {
 
   private final Command command;
@@ -59,7 +59,7 @@ final class DemosTarget {
     return json.get();
   }
 
-  /** The user's name on the server. */
+  /// The user's name on the server.
   String id() {
     return name.get() == null ? SignalingOptions.idOf(addressKey(seed.read())) : name.get();
   }
@@ -68,7 +68,7 @@ final class DemosTarget {
     return keys.signing(ProofAlgorithm.ED25519);
   }
 
-  /** Whether a peer is the user. False without a name and keys. */
+  /// Whether a peer is the user. False without a name and keys.
   boolean isUser(String peer) {
     return (name.get() != null || Files.exists(seed.path())) && peer.equals(id());
   }
@@ -86,7 +86,7 @@ final class DemosTarget {
                     "--proof must be ml-dsa, falcon or ed25519, not " + proof.get())));
   }
 
-  /** Lists the connected peers, without registering: the server would deliver waiting messages. */
+  /// Lists the connected peers, without registering: the server would deliver waiting messages.
   List<String> peers() {
     DemosOptions options = options();
     Vertx vertx = Await.vertx();
@@ -97,11 +97,9 @@ final class DemosTarget {
     }
   }
 
-  /**
-   * Connects and registers.
-   *
-   * @param missed selects the peers whose disconnection is shown
-   */
+  /// Connects and registers.
+  ///
+  /// @param missed selects the peers whose disconnection is shown
   DemosLink<SignalingClient> open(DemosOutput output, Predicate<String> missed) {
     DemosOptions connection = options();
     ProofKeys keys = seed.read();

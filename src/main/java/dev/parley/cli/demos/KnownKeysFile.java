@@ -21,10 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
-/**
- * Stores the encryption keys of a server's peers. All servers share one file, with a section for
- * each. Several processes may use it at the same time.
- */
+/// Stores the encryption keys of a server's peers. All servers share one file, with a section for
+/// each. Several processes may use it at the same time.
 final class KnownKeysFile implements KnownKeys {
 
   private static final int MAX_KEYS = 4_096;
@@ -56,7 +54,7 @@ final class KnownKeysFile implements KnownKeys {
     });
   }
 
-  /** Deletes the key of a peer; false if there is none. */
+  /// Deletes the key of a peer; false if there is none.
   Future<Boolean> forget(String peer) {
     return work(() -> {
       boolean known = ofServer(read()).containsKey(peer);
@@ -73,7 +71,7 @@ final class KnownKeysFile implements KnownKeys {
     return vertx.executeBlocking(action, true);
   }
 
-  /** Adds a key and evicts the oldest one if there are too many. */
+  /// Adds a key and evicts the oldest one if there are too many.
   private static void put(JsonObject keys, String peer, String text) {
     keys.remove(peer);
     if (keys.size() >= MAX_KEYS) {
@@ -114,7 +112,7 @@ final class KnownKeysFile implements KnownKeys {
     return new Failure(file + " is damaged; delete it to store the peers' keys again");
   }
 
-  /** Changes the file atomically, by one thread and one process at a time. */
+  /// Changes the file atomically, by one thread and one process at a time.
   private void change(Consumer<JsonObject> change) throws IOException {
     synchronized (KnownKeysFile.class) {
       changeLocked(change);

@@ -11,11 +11,9 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Formats a message of an L2PS network.
- *
- * @param failure why the message can't be decrypted, otherwise empty
- */
+/// Formats a message of an L2PS network.
+///
+/// @param failure why the message can't be decrypted, otherwise empty
 record L2psLine(String from, L2psLetter letter, String failure) {
 
   static L2psLine of(Encrypted encrypted, String from, String to, NetworkKey key) {
@@ -26,7 +24,7 @@ record L2psLine(String from, L2psLetter letter, String failure) {
     }
   }
 
-  /** A message for the inbox, still encrypted, since not every command has the key. */
+  /// A message for the inbox, still encrypted, since not every command has the key.
   static JsonObject sealed(Arrival message) {
     return new JsonObject()
         .put("from", message.from())
@@ -36,11 +34,9 @@ record L2psLine(String from, L2psLetter letter, String failure) {
         .put("offline", message.offline());
   }
 
-  /**
-   * Decrypts a stored message.
-   *
-   * @param key null if unknown: then the ciphertext is shown
-   */
+  /// Decrypts a stored message.
+  ///
+  /// @param key null if unknown: then the ciphertext is shown
   static Line arrived(JsonObject sealed, String to, @Nullable NetworkKey key) {
     if (key == null) {
       return new Line(sealed.encode(), sealed);

@@ -1,6 +1,4 @@
-/**
- * The {@code parley demos} commands: clients of the Demos servers, and access to their audit log.
- */
+/// The `parley demos` commands: clients of the Demos servers, and access to their audit log.
 @NullMarked
 package dev.parley.cli.demos;
 

@@ -10,7 +10,7 @@ import dev.parley.compat.direct.DirectOptions;
 import io.vertx.core.Vertx;
 import java.util.concurrent.Callable;
 
-/** {@code parley connect}: opens a direct session with a listening peer. */
+/// `parley connect`: opens a direct session with a listening peer.
 public final class ConnectCommand extends Command implements Callable<Integer> {
 
   private final DirectFlags flags = new DirectFlags(this);

@@ -19,17 +19,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An interactive chat over direct sessions, one after the other. One thread handles all events in
- * order; both inputs have bounded queues.
- */
+/// An interactive chat over direct sessions, one after the other. One thread handles all events in
+/// order; both inputs have bounded queues.
 final class DirectChat {
 
   private static final int LINES_AHEAD = 8;
   private static final int EVENTS_AHEAD = 64;
   private static final long GOODBYE_SECONDS = 3;
 
-  /** An input to the chat's single event-handling thread. */
+  /// An input to the chat's single event-handling thread.
   private sealed interface Event {
     record Entered(Input input) implements Event {}
 
@@ -52,7 +50,7 @@ final class DirectChat {
   private int eventsAhead;
   private boolean inputEnded;
 
-  /** Input that arrived before the first session. */
+  /// Input that arrived before the first session.
   private final Deque<Input> early = new ArrayDeque<>();
 
   private int code;
@@ -67,13 +65,13 @@ final class DirectChat {
     this.keep = keep;
   }
 
-  /** Adds a new session. Thread-safe. */
+  /// Adds a new session. Thread-safe.
   void join(DirectSession joined) {
     events.add(new Event.Joined(joined));
     joined.closed().onComplete(end -> events.add(new Event.Closed(end.result())));
   }
 
-  /** Runs until the user quits; returns the exit code. */
+  /// Runs until the user quits; returns the exit code.
   int run() {
     ShutdownHook exit = new ShutdownHook(this::sayGoodbye);
     screen.read(this::enter);
@@ -102,7 +100,7 @@ final class DirectChat {
     }
   }
 
-  /** Shutdown hook: says goodbye to the peer. */
+  /// Shutdown hook: says goodbye to the peer.
   private void sayGoodbye() {
     DirectSession left = session;
     if (left != null) {
@@ -124,7 +122,7 @@ final class DirectChat {
     }
   }
 
-  /** Called on the session's event loop. When the queue is full, the socket is paused. */
+  /// Called on the session's event loop. When the queue is full, the socket is paused.
   private synchronized void receive(DirectSession from, DirectEvent event) {
     events.add(new Event.Received(from, event));
     if (++eventsAhead == EVENTS_AHEAD) {
@@ -242,7 +240,7 @@ final class DirectChat {
     return Future.succeededFuture();
   }
 
-  /** Ends this session, and also the program unless it keeps listening. */
+  /// Ends this session, and also the program unless it keeps listening.
   private void quit() {
     DirectSession current = session;
     if (current == null) {
@@ -253,7 +251,7 @@ final class DirectChat {
     }
   }
 
-  /** Closes the session after a script's last line was sent, without a goodbye, as in p2p-chat. */
+  /// Closes the session after a script's last line was sent, without a goodbye, as in p2p-chat.
   private void closeSilently() {
     DirectSession current = session;
     lastSent.eventually(requireNonNull(current)::close);

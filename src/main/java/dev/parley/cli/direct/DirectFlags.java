@@ -9,7 +9,7 @@ import dev.parley.compat.direct.DirectOptions;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The options of both ends of a direct session. */
+/// The options of both ends of a direct session.
 final class DirectFlags {
 
   private static final int PORT = 5555;
@@ -45,7 +45,7 @@ final class DirectFlags {
             "--plain", "Plain input and output without a line editor, even on a terminal.");
   }
 
-  /** Parses the address to listen on or to connect to. Without a host it is this machine. */
+  /// Parses the address to listen on or to connect to. Without a host it is this machine.
   HostPort address(@Nullable String text) {
     if (text == null) {
       return new HostPort(LOOPBACK, PORT);

@@ -16,10 +16,8 @@ import io.vertx.core.net.SocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Formats events of a direct session. The beginning of each line shows where it comes from, and a
- * peer can't fake it: {@code <} is the peer, {@code --} this program, {@code !!} a warning.
- */
+/// Formats events of a direct session. The beginning of each line shows where it comes from, and a
+/// peer can't fake it: `<` is the peer, `--` this program, `!!` a warning.
 final class DirectFormat {
 
   private DirectFormat() {}
@@ -53,7 +51,7 @@ final class DirectFormat {
             : "The other side has proven that it is " + proven);
   }
 
-  /** HOST:PORT in the form that users type, such as {@code [::1]:5555}. */
+  /// HOST:PORT in the form that users type, such as `[::1]:5555`.
   static String address(SocketAddress address) {
     byte[] ip = NetUtil.createByteArrayFromIpAddressString(address.hostAddress());
     return HostPort.inUrl(NetUtil.bytesToIpAddress(ip)) + ":" + address.port();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Handles typed lines in a direct session: commands, and messages to the peer. */
+/// Handles typed lines in a direct session: commands, and messages to the peer.
 final class DirectInput {
 
   static final List<String> NAMES = List.of("/nick", "/verify", "/version", "/help", "/quit");
@@ -33,9 +33,7 @@ final class DirectInput {
   private @Nullable DirectSession session;
   private @Nullable Address proven;
 
-  /**
-   * @param later shows a line; thread-safe
-   */
+  /// @param later shows a line; thread-safe
   DirectInput(LineConsole screen, Nickname nickname, Consumer<String> later, Runnable quit) {
     this.screen = screen;
     this.nickname = nickname;
@@ -64,7 +62,7 @@ final class DirectInput {
     proven = address;
   }
 
-  /** Runs a line; completes when its message was sent. */
+  /// Runs a line; completes when its message was sent.
   Future<Void> execute(String line) {
     String[] words = line.strip().split("\\s+", 2);
     String rest = words.length > 1 ? words[1] : "";

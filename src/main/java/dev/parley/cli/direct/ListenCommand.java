@@ -11,7 +11,7 @@ import io.vertx.core.Vertx;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley listen}: waits for direct sessions. */
+/// `parley listen`: waits for direct sessions.
 public final class ListenCommand extends Command implements Callable<Integer> {
 
   private final DirectFlags flags = new DirectFlags(this);

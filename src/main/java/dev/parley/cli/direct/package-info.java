@@ -1,4 +1,4 @@
-/** The commands {@code parley listen} and {@code parley connect}, for direct p2p-chat sessions. */
+/// The commands `parley listen` and `parley connect`, for direct p2p-chat sessions.
 @NullMarked
 package dev.parley.cli.direct;
 

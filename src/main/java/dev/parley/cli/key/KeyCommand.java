@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley key}: manages the key file, an encrypted Ethereum keystore. */
+/// `parley key`: manages the key file, an encrypted Ethereum keystore.
 public final class KeyCommand extends Command {
 
   private static final int HEX_LENGTH = 64;
@@ -177,7 +177,7 @@ public final class KeyCommand extends Command {
     }
   }
 
-  /** The unencrypted address in the key file, if there is one. */
+  /// The unencrypted address in the key file, if there is one.
   private Optional<Address> address() {
     try {
       String address = keyFile.json().getString("address", "");

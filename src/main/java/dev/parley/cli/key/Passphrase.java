@@ -12,10 +12,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * Reads the passphrase of a key file: from a file, the environment or a prompt. Never from the
- * command line, which other users can see.
- */
+/// Reads the passphrase of a key file: from a file, the environment or a prompt. Never from the
+/// command line, which other users can see.
 final class Passphrase {
 
   private static final int MAX_BYTES = 4_096;
@@ -32,7 +30,7 @@ final class Passphrase {
     return provided().or(() -> terminal.secret("Passphrase: ")).orElseThrow(this::noTerminal);
   }
 
-  /** The passphrase for a new file: prompted for twice, never empty. */
+  /// The passphrase for a new file: prompted for twice, never empty.
   char[] chosen() {
     char[] passphrase = provided().or(this::prompted).orElseThrow(this::noTerminal);
     if (passphrase.length == 0) {
@@ -50,7 +48,7 @@ final class Passphrase {
     return first;
   }
 
-  /** The passphrase from the file or the environment. Call it once: the file may be a pipe. */
+  /// The passphrase from the file or the environment. Call it once: the file may be a pipe.
   Optional<char[]> provided() {
     if (file.isPresent()) {
       return Optional.of(firstLine(file.get()).toCharArray());

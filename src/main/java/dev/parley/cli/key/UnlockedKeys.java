@@ -32,15 +32,13 @@ import org.bouncycastle.crypto.modes.ChaCha20Poly1305;
 import org.bouncycastle.crypto.params.AEADParameters;
 import org.bouncycastle.crypto.params.KeyParameter;
 
-/**
- * A cache of unlocked keys, because deriving a key from its passphrase costs a second of CPU. The
- * keys are stored for a few minutes in files in memory (tmpfs) that only their owner can read. They
- * are encrypted with a hash of the key file, so a copied entry is useless without the key file, and
- * a replaced key file has no entry.
- *
- * <p>The name of an entry is the key file's id and the second at which it expires. A background
- * process of a few kilobytes deletes it at that time.
- */
+/// A cache of unlocked keys, because deriving a key from its passphrase costs a second of CPU. The
+/// keys are stored for a few minutes in files in memory (tmpfs) that only their owner can read.
+/// They are encrypted with a hash of the key file, so a copied entry is useless without the key
+/// file, and a replaced key file has no entry.
+///
+/// The name of an entry is the key file's id and the second at which it expires. A background
+/// process of a few kilobytes deletes it at that time.
 final class UnlockedKeys {
 
   static final Duration LONGEST = Duration.ofHours(1);
@@ -63,7 +61,7 @@ final class UnlockedKeys {
     this.clock = clock;
   }
 
-  /** The cache of this user, if the system has a place for it. */
+  /// The cache of this user, if the system has a place for it.
   static Optional<UnlockedKeys> of(Terminal terminal) {
     try {
       Path shared = Path.of("/dev/shm");
@@ -81,12 +79,10 @@ final class UnlockedKeys {
     }
   }
 
-  /**
-   * The cached key of {@code keyFile}; empty if there is no entry or it is invalid in any way.
-   *
-   * @param passphrase must be the right one if it is given, or a misconfigured script would work
-   *     until the entry expires
-   */
+  /// The cached key of `keyFile`; empty if there is no entry or it is invalid in any way.
+  ///
+  /// @param passphrase must be the right one if it is given, or a misconfigured script would work
+  ///   until the entry expires
   Optional<SigningKey> find(byte[] keyFile, Optional<char[]> passphrase) {
     if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
       return Optional.empty();
@@ -112,7 +108,7 @@ final class UnlockedKeys {
     return Optional.empty();
   }
 
-  /** Caches a key for the given time. Does nothing if that cannot be done safely. */
+  /// Caches a key for the given time. Does nothing if that cannot be done safely.
   void keep(byte[] keyFile, char[] passphrase, SigningKey key, Duration time) {
     long expiry = clock.instant().plus(time).getEpochSecond();
     Path entry = directory.resolve(id(keyFile) + "-" + expiry);
@@ -138,7 +134,7 @@ final class UnlockedKeys {
     }
   }
 
-  /** Deletes all entries. A directory of another user has none of ours, and stays as it is. */
+  /// Deletes all entries. A directory of another user has none of ours, and stays as it is.
   void forget() throws IOException {
     if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS) || owner(directory) != user()) {
       return;
@@ -150,10 +146,8 @@ final class UnlockedKeys {
     }
   }
 
-  /**
-   * Starts the process that deletes an entry. Call this before writing the entry, or a key could
-   * stay forever.
-   */
+  /// Starts the process that deletes an entry. Call this before writing the entry, or a key could
+  /// stay forever.
   private static void deleteAfter(Path entry, Duration time) throws IOException {
     ProcessBuilder deleting =
         new ProcessBuilder(
@@ -166,7 +160,7 @@ final class UnlockedKeys {
     deleting.start();
   }
 
-  /** Whether an entry has not expired. An expiry too far in the future is also invalid. */
+  /// Whether an entry has not expired. An expiry too far in the future is also invalid.
   private boolean isCurrent(Path entry) {
     String name = entry.getFileName().toString();
     long left =
@@ -174,7 +168,7 @@ final class UnlockedKeys {
     return left > 0 && left <= LONGEST.toSeconds();
   }
 
-  /** The plaintext of an entry: the key, and a hash of the passphrase that is salted with it. */
+  /// The plaintext of an entry: the key, and a hash of the passphrase that is salted with it.
   private static byte[] content(byte[] key, char[] passphrase) {
     byte[] text = new String(passphrase).getBytes(StandardCharsets.UTF_8);
     byte[] salted = ByteBuffer.allocate(key.length + text.length).put(key).put(text).array();
@@ -210,7 +204,7 @@ final class UnlockedKeys {
     return Arrays.copyOf(plaintext, length + cipher.doFinal(plaintext, length));
   }
 
-  /** Creates the cipher. The entry's name is authenticated, so nobody can extend the expiry. */
+  /// Creates the cipher. The entry's name is authenticated, so nobody can extend the expiry.
   private static ChaCha20Poly1305 cipher(
       boolean encrypts, Path entry, byte[] keyFile, byte[] nonce) {
     ChaCha20Poly1305 cipher = new ChaCha20Poly1305();
@@ -231,7 +225,7 @@ final class UnlockedKeys {
     return Keccak256.hash(input.toByteArray());
   }
 
-  /** The user of this process: the owner of the directory that the link /proc/self leads to. */
+  /// The user of this process: the owner of the directory that the link /proc/self leads to.
   private static int user() throws IOException {
     return owner(Path.of("/proc/self"));
   }

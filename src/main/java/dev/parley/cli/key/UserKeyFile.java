@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The options for the key file and its passphrase. */
+/// The options for the key file and its passphrase.
 public final class UserKeyFile {
 
   private static final String VARIABLE = "PARLEY_KEY";
@@ -38,7 +38,7 @@ public final class UserKeyFile {
   private final Supplier<@Nullable Path> passphraseFile;
   private final Supplier<@Nullable String> keep;
 
-  /** The account, which is opened lazily. */
+  /// The account, which is opened lazily.
   private @Nullable Account account;
 
   public UserKeyFile(Command command) {
@@ -71,7 +71,7 @@ public final class UserKeyFile {
             .inherited();
   }
 
-  /** A key file that other options of the command name. */
+  /// A key file that other options of the command name.
   public UserKeyFile(
       Command command, Supplier<@Nullable Path> file, Supplier<@Nullable Path> passphraseFile) {
     this.command = command;
@@ -80,7 +80,7 @@ public final class UserKeyFile {
     this.keep = () -> null;
   }
 
-  /** The key file that the environment names. */
+  /// The key file that the environment names.
   public static Optional<Path> inEnvironment(Terminal terminal) {
     return terminal.environment(VARIABLE).filter(name -> !name.isEmpty()).map(Path::of);
   }
@@ -91,7 +91,7 @@ public final class UserKeyFile {
         .orElseGet(() -> Path.of(System.getProperty("user.home"), ".config/parley/key.json"));
   }
 
-  /** The options that another command needs to open the same file. */
+  /// The options that another command needs to open the same file.
   public List<String> options() {
     List<String> words = new ArrayList<>();
     if (file.get() != null) {
@@ -103,7 +103,7 @@ public final class UserKeyFile {
     return words;
   }
 
-  /** Opens the file once, with the cache of unlocked keys or else with its passphrase. */
+  /// Opens the file once, with the cache of unlocked keys or else with its passphrase.
   public Account account() {
     if (account == null) {
       account = open(this::unlock);
@@ -115,7 +115,7 @@ public final class UserKeyFile {
     return ChatStorageImpl.of(account().storage());
   }
 
-  /** Opens the file with its passphrase, bypassing the cache. */
+  /// Opens the file with its passphrase, bypassing the cache.
   Account openWithPassphrase() {
     return open(this::decrypt);
   }
@@ -158,7 +158,7 @@ public final class UserKeyFile {
     return Duration.ofMinutes(Integer.parseInt(minutes));
   }
 
-  /** Creates the key file with a new passphrase. Never replaces an existing file. */
+  /// Creates the key file with a new passphrase. Never replaces an existing file.
   public void create(SigningKey key, Wallet.Cost cost) {
     if (ChatStorageImpl.filesBeside(path()).stream().anyMatch(Files::exists)) {
       // Fails early if leftover storage files belong to another key.
@@ -176,13 +176,13 @@ public final class UserKeyFile {
     unlockedWith(key);
   }
 
-  /** Opens the file with the key that was just written into it. */
+  /// Opens the file with the key that was just written into it.
   UserKeyFile unlockedWith(SigningKey key) {
     account = open(_ -> key);
     return this;
   }
 
-  /** Deletes the file that {@link #create} has just created. */
+  /// Deletes the file that [#create] has just created.
   void delete() {
     try {
       storage().release();
@@ -195,14 +195,14 @@ public final class UserKeyFile {
     }
   }
 
-  /** Throws if the file exists, before the user has to choose a passphrase. */
+  /// Throws if the file exists, before the user has to choose a passphrase.
   void requireAbsent() {
     if (Files.exists(path())) {
       throw taken();
     }
   }
 
-  /** The content of the file, with the encrypted key. */
+  /// The content of the file, with the encrypted key.
   byte[] content() {
     try (InputStream in = Files.newInputStream(path())) {
       return in.readNBytes(MAX_BYTES);
@@ -211,7 +211,7 @@ public final class UserKeyFile {
     }
   }
 
-  /** The content as JSON; an empty object if it is not a JSON object. */
+  /// The content as JSON; an empty object if it is not a JSON object.
   JsonObject json() {
     try {
       String text = new String(content(), StandardCharsets.UTF_8);

@@ -1,4 +1,4 @@
-/** The {@code parley key} commands, and the unlocking of a user's key file. */
+/// The `parley key` commands, and the unlocking of a user's key file.
 @NullMarked
 package dev.parley.cli.key;
 

@@ -20,17 +20,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Prints, lists and revokes links for a command.
- *
- * @param json whether to print JSON
- * @param yes whether the user has agreed in advance to all questions
- */
+/// Prints, lists and revokes links for a command.
+///
+/// @param json whether to print JSON
+/// @param yes whether the user has agreed in advance to all questions
 public record LinkActions(Command command, ParleyClientImpl client, boolean json, boolean yes) {
 
-  /**
-   * Prints only the link to standard output, for scripts. The explanation goes to standard error.
-   */
+  /// Prints only the link to standard output, for scripts. The explanation goes to standard error.
   public void print(NewLink made) {
     command.out().println(json ? LinkFormat.json(made).encode() : made.link().url());
     command.out().flush();
@@ -65,7 +61,7 @@ public record LinkActions(Command command, ParleyClientImpl client, boolean json
     return Await.await(NetworkClient.of(client).names(users));
   }
 
-  /** Parses a link's address, given either that address or the whole link. */
+  /// Parses a link's address, given either that address or the whole link.
   public static Address address(String text) {
     return text.contains("#") ? JoinLink.parse(text).key().address() : Address.parse(text);
   }
@@ -101,7 +97,7 @@ public record LinkActions(Command command, ParleyClientImpl client, boolean json
     command.out().flush();
   }
 
-  /** Sends a change, asking the user first if it would confirm very many joins. */
+  /// Sends a change, asking the user first if it would confirm very many joins.
   public <T> T confirmingJoins(Function<ParleyClientImpl, Future<T>> change) {
     try {
       return Await.await(change.apply(client));

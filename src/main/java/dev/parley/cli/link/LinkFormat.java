@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Formats links for people and for scripts. The JSON has the names of the HTTP API. */
+/// Formats links for people and for scripts. The JSON has the names of the HTTP API.
 public final class LinkFormat {
 
   private LinkFormat() {}
 
-  /** Describes the limits of a new link to its creator. */
+  /// Describes the limits of a new link to its creator.
   public static String limits(NewLink made) {
     if (made.needsApproval()) {
       return "Anyone with this link can ask to join, and an admin must approve. It does not expire.";
@@ -52,11 +52,9 @@ public final class LinkFormat {
         .put("approval", made.needsApproval());
   }
 
-  /**
-   * Formats an entry of the link list.
-   *
-   * @param secret the full link, if the user can derive it
-   */
+  /// Formats an entry of the link list.
+  ///
+  /// @param secret the full link, if the user can derive it
   public static List<String> lines(
       Link link, @Nullable JoinLink secret, Map<Address, String> names) {
     // Each side of a partition, or a restored node, can accept the last use.
@@ -94,9 +92,7 @@ public final class LinkFormat {
     return name == null ? address.toString() : address + "  " + Printable.quoted(name);
   }
 
-  /**
-   * @param secret the full link, if the user can derive it
-   */
+  /// @param secret the full link, if the user can derive it
   public static JsonObject json(Link link, @Nullable JoinLink secret) {
     return new JsonObject()
         .put("address", link.address().toString())
@@ -121,7 +117,7 @@ public final class LinkFormat {
     return new JsonObject().put("revoked", link.address().toString());
   }
 
-  /** Where a link leads, such as: the group "Rowing" in the network "Club". */
+  /// Where a link leads, such as: the group "Rowing" in the network "Club".
   public static String destination(LinkPreview preview) {
     if (preview.group() == null) {
       return name(requireNonNull(preview.network()));
@@ -130,7 +126,7 @@ public final class LinkFormat {
         + (preview.network() == null ? "" : " in " + name(preview.network()));
   }
 
-  /** The chat that a link leads to; empty if it leads to the network alone. */
+  /// The chat that a link leads to; empty if it leads to the network alone.
   public static Optional<Recipient> chat(JoinLink link, LinkPreview preview) {
     return switch (link.form()) {
       case GROUP -> Optional.of(new Recipient.Group(requireNonNull(preview.group()).chat()));
@@ -143,7 +139,7 @@ public final class LinkFormat {
     return name(to.kind(), to.title());
   }
 
-  /** Formats a chat's kind and title, such as: the announcement group "News". */
+  /// Formats a chat's kind and title, such as: the announcement group "News".
   public static String name(ChatKind kind, String title) {
     return "the "
         + (kind == ChatKind.CHANNEL ? "announcement group" : kind)

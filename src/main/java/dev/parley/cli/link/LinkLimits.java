@@ -8,16 +8,14 @@ import dev.parley.client.network.LinkOptions;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The options {@code --uses} and {@code --expires}. */
+/// The options `--uses` and `--expires`.
 public final class LinkLimits {
 
   private final Command command;
   private final Argument<@Nullable Integer> uses;
   private final Argument<@Nullable Duration> lifetime;
 
-  /**
-   * @param exception a remark that the help appends to the default lifetime
-   */
+  /// @param exception a remark that the help appends to the default lifetime
   public LinkLimits(Command command, LinkOptions defaults, String exception) {
     String defaultLifetime = defaults.lifetime().toDays() + "d" + exception;
     this.command = command;
@@ -41,7 +39,7 @@ public final class LinkLimits {
     return uses.get() != null || lifetime.get() != null;
   }
 
-  /** Returns the defaults, overridden by the options that the user has given. */
+  /// Returns the defaults, overridden by the options that the user has given.
   public LinkOptions over(LinkOptions defaults) {
     try {
       return new LinkOptions(

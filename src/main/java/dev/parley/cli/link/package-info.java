@@ -1,4 +1,4 @@
-/** Options and output formats that the commands for invite links share. */
+/// Options and output formats that the commands for invite links share.
 @NullMarked
 package dev.parley.cli.link;
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The machine on which a benchmark ran. */
+/// The machine on which a benchmark ran.
 public record BenchMachine(int cores, String model, String jdk, String system) {
 
   public static BenchMachine here() {

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The result of a benchmark, with everything needed to repeat it. */
+/// The result of a benchmark, with everything needed to repeat it.
 public record BenchReport(
     LoadPlan plan,
     LoadTarget target,
@@ -18,12 +18,10 @@ public record BenchReport(
     String command,
     String nodeCommand) {
 
-  /**
-   * The measurement at one rate.
-   *
-   * @param rate the offered requests a second; 0 for as many as possible
-   * @param recoveryMicros see {@link RecoveryCost}
-   */
+  /// The measurement at one rate.
+  ///
+  /// @param rate the offered requests a second; 0 for as many as possible
+  /// @param recoveryMicros see [RecoveryCost]
   public record Run(int rate, LoadReport report, double recoveryMicros) {
 
     private Optional<Double> recoveriesPerRequest() {

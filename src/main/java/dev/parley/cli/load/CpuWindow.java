@@ -2,10 +2,8 @@ package dev.parley.cli.load;
 
 import java.util.Optional;
 
-/**
- * Measures CPU time per request, between the first and the last sample. Both numbers are sampled at
- * the same moments, so work outside of the window is excluded.
- */
+/// Measures CPU time per request, between the first and the last sample. Both numbers are sampled
+/// at the same moments, so work outside of the window is excluded.
 public final class CpuWindow {
 
   private final Optional<ProcessUsage> usage;
@@ -14,9 +12,7 @@ public final class CpuWindow {
   private long lastMicros;
   private long lastRequests;
 
-  /**
-   * @param usage empty if the process cannot be seen
-   */
+  /// @param usage empty if the process cannot be seen
   public CpuWindow(Optional<ProcessUsage> usage) {
     this.usage = usage;
   }

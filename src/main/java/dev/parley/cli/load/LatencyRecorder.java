@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** Counts responses and records latencies, measured from the time at which each request was due. */
+/// Counts responses and records latencies, measured from the time at which each request was due.
 public final class LatencyRecorder {
 
   private static final long LONGEST_MICROS = 120_000_000;
@@ -26,7 +26,7 @@ public final class LatencyRecorder {
   private long unanswered;
   private long bytes;
 
-  /** Measures only between two times of {@link System#nanoTime}. */
+  /// Measures only between two times of [System#nanoTime].
   public void measure(long fromNanos, long toNanos) {
     from = fromNanos;
     to = toNanos;
@@ -62,12 +62,12 @@ public final class LatencyRecorder {
     }
   }
 
-  /** Requests answered within the window, with any status. */
+  /// Requests answered within the window, with any status.
   public long inWindow() {
     return inWindow;
   }
 
-  /** Responses with 2xx per second, in each of up to six equal intervals of the window. */
+  /// Responses with 2xx per second, in each of up to six equal intervals of the window.
   Samples throughput() {
     return new Samples(
         Arrays.stream(successes)
@@ -75,12 +75,12 @@ public final class LatencyRecorder {
             .toList());
   }
 
-  /** Counts the refused requests by status and error code, and the unanswered ones. */
+  /// Counts the refused requests by status and error code, and the unanswered ones.
   SortedMap<String, Long> failures() {
     return new TreeMap<>(failures);
   }
 
-  /** Requests answered with 2xx, inside or outside the window. */
+  /// Requests answered with 2xx, inside or outside the window.
   long allSuccesses() {
     return allSuccesses;
   }
@@ -93,7 +93,7 @@ public final class LatencyRecorder {
     return byStatus[status];
   }
 
-  /** How many requests that were due in the window got which status. */
+  /// How many requests that were due in the window got which status.
   SortedMap<Integer, Long> statuses() {
     SortedMap<Integer, Long> seen = new TreeMap<>();
     for (int status = 0; status < STATUSES; status++) {
@@ -109,7 +109,7 @@ public final class LatencyRecorder {
     return answers == 0 ? 0 : bytes / answers;
   }
 
-  /** A latency percentile of successful requests, in microseconds. */
+  /// A latency percentile of successful requests, in microseconds.
   long percentile(double percentile) {
     return micros.getTotalCount() == 0 ? 0 : micros.getValueAtPercentile(percentile);
   }

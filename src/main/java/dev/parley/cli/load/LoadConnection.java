@@ -10,14 +10,14 @@ import java.nio.channels.SocketChannel;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** One keep-alive connection with a bounded number of requests in flight. */
+/// One keep-alive connection with a bounded number of requests in flight.
 final class LoadConnection {
 
   private final SocketChannel channel;
   private final SelectionKey key;
   private final ResponseParser parser = new ResponseParser();
 
-  /** When each request in flight was due, the oldest at {@code first}. */
+  /// When each request in flight was due, the oldest at `first`.
   private final long[] due;
 
   private final @Nullable TlsCodec tls;
@@ -84,7 +84,7 @@ final class LoadConnection {
     }
   }
 
-  /** Reads the available bytes; false if the node closed the connection. */
+  /// Reads the available bytes; false if the node closed the connection.
   boolean read(ByteBuffer buffer, LatencyRecorder recorder) throws IOException {
     buffer.clear();
     boolean open = tls == null ? channel.read(buffer) >= 0 : tls.read(channel, buffer);
@@ -103,7 +103,7 @@ final class LoadConnection {
     return open && !parser.isFinished();
   }
 
-  /** Closes the connection, and counts the requests in flight as unanswered. */
+  /// Closes the connection, and counts the requests in flight as unanswered.
   void close(LatencyRecorder recorder) {
     key.cancel();
     try {

@@ -13,14 +13,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The load generator's single I/O thread, which writes pre-signed requests over many connections
- * and reads the responses.
- *
- * <p>With a rate, request n is due at n / rate, regardless of earlier requests, and its latency is
- * measured from then. This avoids coordinated omission: a stall is charged to every request that
- * had to wait.
- */
+/// The load generator's single I/O thread, which writes pre-signed requests over many connections
+/// and reads the responses.
+///
+/// With a rate, request n is due at n / rate, regardless of earlier requests, and its latency is
+/// measured from then. This avoids coordinated omission: a stall is charged to every request that
+/// had to wait.
 final class LoadLoop implements AutoCloseable {
 
   private static final int BUFFER = 256 * 1024;
@@ -43,9 +41,7 @@ final class LoadLoop implements AutoCloseable {
   private long sent;
   private ResponseParser.@Nullable NotHttp notHttp;
 
-  /**
-   * @param depth how many requests may be in flight on one connection
-   */
+  /// @param depth how many requests may be in flight on one connection
   LoadLoop(
       LoadTarget target,
       int connectionCount,
@@ -73,13 +69,11 @@ final class LoadLoop implements AutoCloseable {
     idle.add(connection);
   }
 
-  /**
-   * Sends until {@code endNanos}, or until no request or no connection is left. Then waits for the
-   * outstanding requests.
-   *
-   * @param rate requests a second, 0 for as fast as the node answers
-   * @param tick called about every second, and at the end
-   */
+  /// Sends until `endNanos`, or until no request or no connection is left. Then waits for the
+  /// outstanding requests.
+  ///
+  /// @param rate requests a second, 0 for as fast as the node answers
+  /// @param tick called about every second, and at the end
   void run(long startNanos, long endNanos, int rate, Runnable tick) throws IOException {
     start = startNanos;
     end = endNanos;
@@ -107,7 +101,7 @@ final class LoadLoop implements AutoCloseable {
     drain(deadline);
   }
 
-  /** Sends the requests that are due; true if the supply could not keep up. */
+  /// Sends the requests that are due; true if the supply could not keep up.
   private boolean send(long now) throws IOException {
     while (!idle.isEmpty() && due(sent) <= now) {
       byte[] request = supply.next();
@@ -133,7 +127,7 @@ final class LoadLoop implements AutoCloseable {
     return start + (long) (index * nanosPerRequest);
   }
 
-  /** Waits for responses, at most until the next request is due. */
+  /// Waits for responses, at most until the next request is due.
   private void await(boolean starved, long now) throws IOException {
     if (idle.isEmpty()) {
       selector.select(this::ready, 100);
@@ -182,7 +176,7 @@ final class LoadLoop implements AutoCloseable {
     }
   }
 
-  /** Whether requests that were due before the end are still unsent. */
+  /// Whether requests that were due before the end are still unsent.
   private boolean hasBacklog() {
     return nanosPerRequest > 0 && due(sent) < end;
   }

@@ -2,19 +2,17 @@ package dev.parley.cli.load;
 
 import dev.parley.client.WriteConcern;
 
-/**
- * The parameters of a load test.
- *
- * @param concern the write concern of sends
- * @param connections the number of concurrent keep-alive connections
- * @param users the number of users
- * @param chats how many of their dialogs are filled and read
- * @param size the size of a message in bytes
- * @param binary whether messages are random bytes in {@code control}, not random characters
- * @param plain whether to request uncompressed responses, unlike a browser
- * @param prefill how many messages to send before measuring
- * @param seed determines the users, so that a later run finds the messages of an earlier one
- */
+/// The parameters of a load test.
+///
+/// @param concern the write concern of sends
+/// @param connections the number of concurrent keep-alive connections
+/// @param users the number of users
+/// @param chats how many of their dialogs are filled and read
+/// @param size the size of a message in bytes
+/// @param binary whether messages are random bytes in `control`, not random characters
+/// @param plain whether to request uncompressed responses, unlike a browser
+/// @param prefill how many messages to send before measuring
+/// @param seed determines the users, so that a later run finds the messages of an earlier one
 public record LoadPlan(
     Mode mode,
     WriteConcern concern,
@@ -28,17 +26,17 @@ public record LoadPlan(
     long seed) {
 
   public enum Mode {
-    /** Sends messages between random users. */
+    /// Sends messages between random users.
     WRITES,
-    /** Reads the latest 50 messages of random chats. */
+    /// Reads the latest 50 messages of random chats.
     READS,
-    /** 80 % sends, 20 % reads. */
+    /// 80 % sends, 20 % reads.
     MIXED,
-    /** Reads inboxes of 500 conversations. */
+    /// Reads inboxes of 500 conversations.
     INBOX
   }
 
-  /** The page size of a read, in messages. */
+  /// The page size of a read, in messages.
   public static final int PAGE = 50;
 
   static final int INBOX_LINES = 500;

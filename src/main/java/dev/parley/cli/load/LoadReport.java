@@ -8,21 +8,19 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/**
- * The results of a load test.
- *
- * @param seconds the length of the measurement window
- * @param throughput successful responses per second, in each interval
- * @param statuses the number of responses by HTTP status
- * @param unanswered requests that got no response, or were due and never sent
- * @param meanBodyBytes the mean size of a response body
- * @param latency the latency of successful requests, from the moment each was due
- * @param nodeMicros the node's CPU time per request, if its process is visible
- * @param ownMicros the load generator's CPU time per request
- * @param residentKib the node's resident memory at the end
- * @param peakKib the node's peak memory
- * @param failures the rejected and unanswered requests, by cause
- */
+/// The results of a load test.
+///
+/// @param seconds the length of the measurement window
+/// @param throughput successful responses per second, in each interval
+/// @param statuses the number of responses by HTTP status
+/// @param unanswered requests that got no response, or were due and never sent
+/// @param meanBodyBytes the mean size of a response body
+/// @param latency the latency of successful requests, from the moment each was due
+/// @param nodeMicros the node's CPU time per request, if its process is visible
+/// @param ownMicros the load generator's CPU time per request
+/// @param residentKib the node's resident memory at the end
+/// @param peakKib the node's peak memory
+/// @param failures the rejected and unanswered requests, by cause
 public record LoadReport(
     double seconds,
     Samples throughput,
@@ -36,7 +34,7 @@ public record LoadReport(
     Optional<Long> peakKib,
     SortedMap<String, Long> failures) {
 
-  /** The environment in which a node has no rate limits. */
+  /// The environment in which a node has no rate limits.
   public static final Map<String, String> LIMITS_OFF =
       Map.of(
           "PARLEY_HTTP_LIMITS_ADDRESS_RATE",
@@ -46,7 +44,7 @@ public record LoadReport(
           "PARLEY_HTTP_LIMITS_IP_MB_PER_DAY",
           "0");
 
-  /** The advice that is printed after responses with status 429. */
+  /// The advice that is printed after responses with status 429.
   public static final String RATE_LIMITED =
       "The node's rate limits were hit: raise http.limits.address_rate, ip_rate and ip_mb_per_day, or"
           + " start it with "
@@ -59,7 +57,7 @@ public record LoadReport(
 
   private static final double MIB = 1_024;
 
-  /** Latencies in microseconds, by percentile. */
+  /// Latencies in microseconds, by percentile.
   public record Latency(long p50, long p90, long p99, long p999, long max) {
 
     public void print(PrintWriter out) {
@@ -97,11 +95,9 @@ public record LoadReport(
         recorder.failures());
   }
 
-  /**
-   * Prints the CPU and memory usage of the processes.
-   *
-   * @param unit the unit of work for CPU time: a request or a message
-   */
+  /// Prints the CPU and memory usage of the processes.
+  ///
+  /// @param unit the unit of work for CPU time: a request or a message
   public void printUsage(PrintWriter out, String unit) {
     out.println("node CPU     " + micros(nodeMicros) + " a " + unit);
     out.println("own CPU      " + micros(ownMicros) + " a " + unit);
@@ -117,7 +113,7 @@ public record LoadReport(
     return micros.map(value -> String.format(Locale.ROOT, "%.0f µs", value)).orElse("unknown");
   }
 
-  /** Adds time, latency and usage to a report for scripts. */
+  /// Adds time, latency and usage to a report for scripts.
   public void addTo(JsonObject json, String unit) {
     json.put("seconds", seconds)
         .put(
@@ -138,12 +134,12 @@ public record LoadReport(
     return statuses.containsKey(TOO_MANY_REQUESTS);
   }
 
-  /** Whether a request failed, or none was answered. The other figures are then misleading. */
+  /// Whether a request failed, or none was answered. The other figures are then misleading.
   public boolean failed() {
     return !failures.isEmpty() || statuses.isEmpty();
   }
 
-  /** The number of requests that were answered with 2xx. */
+  /// The number of requests that were answered with 2xx.
   public long succeeded() {
     return statuses.headMap(300).values().stream().mapToLong(Long::longValue).sum();
   }

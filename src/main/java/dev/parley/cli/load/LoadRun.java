@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/** Load on one node: prefill, warm-up, and any number of measurements. */
+/// Load on one node: prefill, warm-up, and any number of measurements.
 public final class LoadRun {
 
   private static final int PREFILL_DEPTH = 4;
@@ -20,7 +20,7 @@ public final class LoadRun {
   private static final int LEAD_IN_SECONDS = 2;
   private static final int TOO_MANY_REQUESTS = 429;
 
-  /** About how much faster a closed loop gets once the generator no longer signs during the run. */
+  /// About how much faster a closed loop gets once the generator no longer signs during the run.
   private static final double GAIN_BY_SIGNING_AHEAD = 1.4;
 
   private final LoadPlan plan;
@@ -30,7 +30,7 @@ public final class LoadRun {
   private final RequestBytes requests;
   private int leadInSeconds;
 
-  /** The expected requests per second in a closed loop; 0 if no warm-up has shown that. */
+  /// The expected requests per second in a closed loop; 0 if no warm-up has shown that.
   private int expectedRate;
 
   public LoadRun(LoadPlan plan, LoadTarget target, PrintWriter progress) {
@@ -43,7 +43,7 @@ public final class LoadRun {
             target.url().getHost() + ":" + target.port(), BaseUrl.prefix(target.url()), plan);
   }
 
-  /** Stores the messages that the load will read. */
+  /// Stores the messages that the load will read.
   public void prefill() throws IOException, InterruptedException {
     if (plan.mode() == Mode.INBOX) {
       long lines = (long) INBOX_USERS * LoadPlan.INBOX_LINES;
@@ -54,10 +54,8 @@ public final class LoadRun {
     }
   }
 
-  /**
-   * Runs the load without measuring. The last two seconds of the warm-up are left to each later
-   * measurement, which opens new connections.
-   */
+  /// Runs the load without measuring. The last two seconds of the warm-up are left to each later
+  /// measurement, which opens new connections.
   public void warmUp(int rate, int seconds) throws IOException {
     leadInSeconds = Math.min(LEAD_IN_SECONDS, seconds);
     if (seconds > leadInSeconds) {
@@ -70,12 +68,10 @@ public final class LoadRun {
     }
   }
 
-  /**
-   * Runs one measurement, with requests that are signed before it begins.
-   *
-   * @param rate requests per second (open loop), or 0 to send as fast as responses arrive (closed
-   *     loop)
-   */
+  /// Runs one measurement, with requests that are signed before it begins.
+  ///
+  /// @param rate requests per second (open loop), or 0 to send as fast as responses arrive (closed
+  ///   loop)
   public LoadReport measure(int rate, int seconds) throws IOException {
     progress.printf(Locale.ROOT, "signing, then measuring for %d s…%n", seconds);
     progress.flush();
@@ -109,7 +105,7 @@ public final class LoadRun {
     return LoadReport.of(recorder, seconds, node, self);
   }
 
-  /** Sends {@code count} messages through the API and waits until the last is committed. */
+  /// Sends `count` messages through the API and waits until the last is committed.
   private void fill(String what, long count, RequestSupply.Signer signer)
       throws IOException, InterruptedException {
     long done = 0;
@@ -142,9 +138,7 @@ public final class LoadRun {
     report(what, count, count, began);
   }
 
-  /**
-   * Sends one write and waits for its commit. The log is sequential, so that commits all others.
-   */
+  /// Sends one write and waits for its commit. The log is sequential, so that commits all others.
   private void commit() throws IOException {
     LatencyRecorder recorder = new LatencyRecorder();
     RequestSupply one =
@@ -221,10 +215,8 @@ public final class LoadRun {
     return (one(chat) + distance) % users.count();
   }
 
-  /**
-   * Creates a random generator whose seed includes the time, so that two runs send different
-   * messages.
-   */
+  /// Creates a random generator whose seed includes the time, so that two runs send different
+  /// messages.
   private static SplittableRandom random(long index) {
     return new SplittableRandom(System.nanoTime() ^ index * 0x9e3779b97f4a7c15L);
   }

@@ -5,12 +5,10 @@ import java.net.URI;
 import java.util.OptionalLong;
 import javax.net.ssl.SSLContext;
 
-/**
- * The node under load.
- *
- * @param tls verifies the node's certificate if the URL is {@code https}
- * @param pid the node's process, if it runs on this machine
- */
+/// The node under load.
+///
+/// @param tls verifies the node's certificate if the URL is `https`
+/// @param pid the node's process, if it runs on this machine
 public record LoadTarget(URI url, NodeId id, SSLContext tls, OptionalLong pid) {
 
   boolean usesTls() {

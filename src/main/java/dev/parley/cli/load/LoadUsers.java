@@ -10,9 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 
-/**
- * The users of a run, the same for the same seed. Their keys are not secret: for benchmarks only.
- */
+/// The users of a run, the same for the same seed. Their keys are not secret: for benchmarks only.
 final class LoadUsers {
 
   private static final byte[] DOMAIN = "parley-bench-user".getBytes(StandardCharsets.US_ASCII);

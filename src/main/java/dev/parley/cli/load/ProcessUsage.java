@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** CPU and memory usage of a process. Works only on systems with {@code /proc}. */
+/// CPU and memory usage of a process. Works only on systems with `/proc`.
 public final class ProcessUsage {
 
   private static final long MICROS_PER_TICK = 10_000;
@@ -18,7 +18,7 @@ public final class ProcessUsage {
     directory = Path.of("/proc", Long.toString(pid));
   }
 
-  /** User and system time so far, in microseconds. */
+  /// User and system time so far, in microseconds.
   Optional<Long> cpuMicros() {
     try {
       String stat = Files.readString(directory.resolve("stat"));
@@ -31,12 +31,12 @@ public final class ProcessUsage {
     }
   }
 
-  /** The current resident memory, in KiB. */
+  /// The current resident memory, in KiB.
   public Optional<Long> residentKib() {
     return status("VmRSS:");
   }
 
-  /** The peak resident memory, in KiB. */
+  /// The peak resident memory, in KiB.
   public Optional<Long> peakKib() {
     return status("VmHWM:");
   }

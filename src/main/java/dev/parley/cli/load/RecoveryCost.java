@@ -11,12 +11,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Measures the CPU time of one secp256k1 signature recovery. Every signed request needs one, so the
- * ratio to it makes results from different machines comparable.
- *
- * <p>The speed of a shared machine varies, so the samples are taken while the benchmark runs.
- */
+/// Measures the CPU time of one secp256k1 signature recovery. Every signed request needs one, so
+/// the ratio to it makes results from different machines comparable.
+///
+/// The speed of a shared machine varies, so the samples are taken while the benchmark runs.
 public final class RecoveryCost implements AutoCloseable {
 
   private static final long PERIOD_MS = 500;
@@ -28,7 +26,7 @@ public final class RecoveryCost implements AutoCloseable {
   private final List<Double> micros = new CopyOnWriteArrayList<>();
   private final ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
 
-  /** Starts sampling in the background. */
+  /// Starts sampling in the background.
   @SuppressWarnings("FutureReturnValueIgnored") // The task runs until close().
   public RecoveryCost() {
     byte[] key = SigningKey.random().privateKey();

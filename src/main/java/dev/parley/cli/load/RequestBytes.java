@@ -11,9 +11,7 @@ import java.util.Base64;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds complete signed HTTP requests in advance, so that the load loop only has to write bytes.
- */
+/// Builds complete signed HTTP requests in advance, so that the load loop only has to write bytes.
 final class RequestBytes {
 
   private static final byte[] NO_BODY = new byte[0];
@@ -36,7 +34,7 @@ final class RequestBytes {
     this.plain = plan.plain();
   }
 
-  /** Builds a request that sends a message with random content. */
+  /// Builds a request that sends a message with random content.
   byte[] send(
       RequestSigner from,
       Address to,
@@ -57,7 +55,7 @@ final class RequestBytes {
     return request("POST", path + concern.query(), signed, body);
   }
 
-  /** Builds a request for the latest 50 messages with {@code peer}. */
+  /// Builds a request for the latest 50 messages with `peer`.
   byte[] latest(RequestSigner user, Address peer, long timestamp) {
     return get(user, "/dialogs/" + peer + "/messages?limit=50", timestamp);
   }

@@ -12,14 +12,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Provides signed requests: first those that were {@linkplain #signAhead signed ahead}, and then
- * those that background threads sign. A request whose timestamp is too far off is signed again, so
- * none expires, however slowly the node answers. Only one thread may take requests.
- */
+/// Provides signed requests: first those that were [signed ahead][#signAhead], and then those that
+/// background threads sign. A request whose timestamp is too far off is signed again, so none
+/// expires, however slowly the node answers. Only one thread may take requests.
 final class RequestSupply implements AutoCloseable {
 
-  /** Creates the request with an index, on any thread. */
+  /// Creates the request with an index, on any thread.
   interface Signer {
     byte[] sign(long index, long timestamp);
   }
@@ -28,7 +26,7 @@ final class RequestSupply implements AutoCloseable {
   private static final int BATCH_SIZE = 8;
   private static final int BATCHES = 128;
 
-  /** How many requests are signed to estimate the time and the memory for all. */
+  /// How many requests are signed to estimate the time and the memory for all.
   private static final int SAMPLE_SIZE = 2_000;
 
   private record Request(long index, long timestamp, byte[] bytes) {}
@@ -43,21 +41,17 @@ final class RequestSupply implements AutoCloseable {
   private volatile @Nullable RuntimeException failure;
   private long taken;
 
-  /**
-   * @param total the number of requests, {@link Long#MAX_VALUE} for no limit
-   */
+  /// @param total the number of requests, [Long#MAX_VALUE] for no limit
   RequestSupply(long total, Signer signer, InstantSource clock) {
     this.total = total;
     this.signer = signer;
     this.clock = clock;
   }
 
-  /**
-   * Signs the requests of a run that begins when this returns, so that signing takes no CPU time
-   * from a node on the same machine. Each is dated at the time when it is expected to be sent.
-   *
-   * @param maxBytes the memory for them; later requests are signed during the run
-   */
+  /// Signs the requests of a run that begins when this returns, so that signing takes no CPU time
+  /// from a node on the same machine. Each is dated at the time when it is expected to be sent.
+  ///
+  /// @param maxBytes the memory for them; later requests are signed during the run
   void signAhead(int rate, int seconds, long maxBytes) {
     long wanted = Math.min(total, (long) rate * seconds);
     if (wanted == 0) {
@@ -118,7 +112,7 @@ final class RequestSupply implements AutoCloseable {
     return claimed.getAndAdd(BATCH_SIZE);
   }
 
-  /** Returns the next request, or null if none is signed yet. */
+  /// Returns the next request, or null if none is signed yet.
   byte @Nullable [] next() {
     if (failure != null) {
       throw failure;

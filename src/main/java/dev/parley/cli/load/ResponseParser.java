@@ -14,18 +14,16 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A minimal parser of HTTP/1.1 responses, which extracts the status, the error code and the length.
- * Bodies are counted, decompressed if necessary, and discarded.
- */
+/// A minimal parser of HTTP/1.1 responses, which extracts the status, the error code and the
+/// length. Bodies are counted, decompressed if necessary, and discarded.
 final class ResponseParser {
 
   interface Sink {
-    /** Receives one response. The error code is empty unless the body is an API error. */
+    /// Receives one response. The error code is empty unless the body is an API error.
     void answered(int status, String errorCode, long bodyBytes);
   }
 
-  /** The peer does not speak the HTTP that is expected here. */
+  /// The peer does not speak the HTTP that is expected here.
   static final class NotHttp extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -50,10 +48,10 @@ final class ResponseParser {
   private boolean compressed;
   private boolean closing;
 
-  /** The body so far, null unless it is compressed or an error. */
+  /// The body so far, null unless it is compressed or an error.
   private @Nullable ByteBuffer body;
 
-  /** Consumes all of {@code in}, and reports each response that it completes. */
+  /// Consumes all of `in`, and reports each response that it completes.
   void feed(ByteBuffer in, Sink sink) {
     while (in.hasRemaining()) {
       if (bodyLeft < 0 && !readHead(in)) {
@@ -75,7 +73,7 @@ final class ResponseParser {
     }
   }
 
-  /** Whether the server has sent the last response of this connection. */
+  /// Whether the server has sent the last response of this connection.
   boolean isFinished() {
     return closing && bodyLeft < 0;
   }
@@ -88,7 +86,7 @@ final class ResponseParser {
     return code.find() ? code.group(1) : "";
   }
 
-  /** Fails unless the body has the length and the checksum that it claims. */
+  /// Fails unless the body has the length and the checksum that it claims.
   private static void decompress(byte[] body) {
     try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(body), 8_192)) {
       in.transferTo(OutputStream.nullOutputStream());

@@ -3,7 +3,7 @@ package dev.parley.cli.load;
 import java.util.Collections;
 import java.util.List;
 
-/** One or more measurements of the same quantity. */
+/// One or more measurements of the same quantity.
 public record Samples(List<Double> values) {
 
   public double median() {

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A temporary node for one run: a child process with a temporary data directory. */
+/// A temporary node for one run: a child process with a temporary data directory.
 public final class SpawnedNode implements AutoCloseable {
 
   private static final String READY = "ready ";
@@ -44,13 +44,11 @@ public final class SpawnedNode implements AutoCloseable {
     }
   }
 
-  /**
-   * Starts a node through the launcher, and waits for its ready line.
-   *
-   * @param jvmFlags are appended to the inherited {@code JAVA_OPTS}
-   * @param settings {@code PARLEY_…} variables of the node's environment
-   * @param tls whether the node also serves HTTPS
-   */
+  /// Starts a node through the launcher, and waits for its ready line.
+  ///
+  /// @param jvmFlags are appended to the inherited `JAVA_OPTS`
+  /// @param settings `PARLEY_…` variables of the node's environment
+  /// @param tls whether the node also serves HTTPS
   public static SpawnedNode start(
       Path launcher, String jvmFlags, Map<String, String> settings, boolean tls)
       throws IOException {
@@ -82,9 +80,7 @@ public final class SpawnedNode implements AutoCloseable {
     return new SpawnedNode(builder.start(), directory, certificate);
   }
 
-  /**
-   * Returns the running file if it is the launcher, or else the launcher beside the running jar.
-   */
+  /// Returns the running file if it is the launcher, or else the launcher beside the running jar.
   public static Path findLauncher() throws IOException {
     URL code = SpawnedNode.class.getProtectionDomain().getCodeSource().getLocation();
     return findLauncher(Path.of(URI.create(code.toString())));
@@ -136,7 +132,7 @@ public final class SpawnedNode implements AutoCloseable {
     }
   }
 
-  /** Drains the child's output, because the child blocks when the pipe is full. */
+  /// Drains the child's output, because the child blocks when the pipe is full.
   private static void discardOutput(BufferedReader out) {
     Thread reader =
         new Thread(
@@ -157,7 +153,7 @@ public final class SpawnedNode implements AutoCloseable {
     return lines.isEmpty() ? "it said nothing" : lines.getLast();
   }
 
-  /** Returns the URL of a listener in the ready line, such as {@code http} or {@code https}. */
+  /// Returns the URL of a listener in the ready line, such as `http` or `https`.
   public URI url(String listener) throws IOException {
     Matcher field = Pattern.compile(" " + listener + "=(\\S+)").matcher(readyLine);
     if (!field.find()) {
@@ -174,7 +170,7 @@ public final class SpawnedNode implements AutoCloseable {
     return process.pid();
   }
 
-  /** Returns the Java command that the launcher has chosen; empty if the system hides it. */
+  /// Returns the Java command that the launcher has chosen; empty if the system hides it.
   public String command() {
     return process.info().commandLine().orElse("");
   }

@@ -27,12 +27,12 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
-/** A self-signed P-256 certificate for 127.0.0.1, with which benchmarks run nodes over TLS. */
+/// A self-signed P-256 certificate for 127.0.0.1, with which benchmarks run nodes over TLS.
 public record TemporaryCertificate(Path file, Path keyFile, KeyStore trustStore) {
 
   private static final String HOST = "127.0.0.1";
 
-  /** Generates a certificate and its key, and writes them into a directory as PEM files. */
+  /// Generates a certificate and its key, and writes them into a directory as PEM files.
   public static TemporaryCertificate create(Path directory) throws IOException {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -72,7 +72,7 @@ public record TemporaryCertificate(Path file, Path keyFile, KeyStore trustStore)
     return file.toAbsolutePath();
   }
 
-  /** Returns the environment of an open node that serves HTTPS on a free loopback port. */
+  /// Returns the environment of an open node that serves HTTPS on a free loopback port.
   public Map<String, String> nodeSettings() {
     return Map.of(
         "PARLEY_ACCESS",
@@ -91,7 +91,7 @@ public record TemporaryCertificate(Path file, Path keyFile, KeyStore trustStore)
         keyFile.toString());
   }
 
-  /** Returns a client context that trusts only this certificate. */
+  /// Returns a client context that trusts only this certificate.
   public SSLContext clientContext() throws GeneralSecurityException {
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
     trust.init(trustStore);

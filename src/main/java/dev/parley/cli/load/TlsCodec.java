@@ -12,7 +12,7 @@ import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
-/** The client side of TLS for one non-blocking connection. */
+/// The client side of TLS for one non-blocking connection.
 final class TlsCodec {
 
   private static final int HANDSHAKE_TIMEOUT_MS = 30_000;
@@ -32,7 +32,7 @@ final class TlsCodec {
     encrypted = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
   }
 
-  /** Performs the handshake. The socket must still be in blocking mode. */
+  /// Performs the handshake. The socket must still be in blocking mode.
   void handshake(Socket socket) throws IOException {
     socket.setSoTimeout(HANDSHAKE_TIMEOUT_MS);
     ReadableByteChannel in = Channels.newChannel(socket.getInputStream());
@@ -54,7 +54,7 @@ final class TlsCodec {
     }
   }
 
-  /** Encrypts all of {@code plaintext}. The result is valid until the next call. */
+  /// Encrypts all of `plaintext`. The result is valid until the next call.
   ByteBuffer encrypt(ByteBuffer plaintext) throws SSLException {
     encrypted.clear();
     Status status;
@@ -70,7 +70,7 @@ final class TlsCodec {
     return encrypted.flip();
   }
 
-  /** Reads once, and decrypts all complete records. Returns false at the end of the stream. */
+  /// Reads once, and decrypts all complete records. Returns false at the end of the stream.
   boolean read(ReadableByteChannel channel, ByteBuffer plaintext) throws IOException {
     boolean open = channel.read(received) >= 0;
     received.flip();

@@ -1,4 +1,4 @@
-/** The load generator of {@code parley bench}: low overhead, and no coordinated omission. */
+/// The load generator of `parley bench`: low overhead, and no coordinated omission.
 @NullMarked
 package dev.parley.cli.load;
 

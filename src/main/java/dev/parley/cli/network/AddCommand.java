@@ -9,7 +9,7 @@ import dev.parley.protocol.Role;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/** {@code parley network add}: adds people and nodes without a link. */
+/// `parley network add`: adds people and nodes without a link.
 final class AddCommand extends Command implements Runnable {
 
   private final NetworkCommand parent;

@@ -10,7 +10,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 
-/** {@code parley network approve}: lists or approves the users who await approval. */
+/// `parley network approve`: lists or approves the users who await approval.
 final class ApproveCommand extends Command implements Runnable {
 
   private final NetworkCommand parent;

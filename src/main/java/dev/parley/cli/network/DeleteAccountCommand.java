@@ -8,7 +8,7 @@ import dev.parley.client.network.NetworkClient;
 import dev.parley.protocol.Address;
 import io.vertx.core.json.JsonObject;
 
-/** {@code parley network delete-account}: leaves the network, and has the user's data deleted. */
+/// `parley network delete-account`: leaves the network, and has the user's data deleted.
 final class DeleteAccountCommand extends Command implements Runnable {
 
   private final NetworkCommand parent;

@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Removes people from the closed groups that the user administers. A failure in one group does not
- * stop the others.
- */
+/// Removes people from the closed groups that the user administers. A failure in one group does not
+/// stop the others.
 final class GroupRemoval {
 
   private final Session session;
@@ -27,9 +25,7 @@ final class GroupRemoval {
     this.groups = new OwnGroups(session.link().client());
   }
 
-  /**
-   * Removes the people from each group. Prints any failures, and returns false if there were some.
-   */
+  /// Removes the people from each group. Prints any failures, and returns false if there were some.
   boolean remove(Set<Address> people) {
     for (Conversation group :
         attempt(groups.closed(), "Cannot list your groups").orElse(List.of())) {

@@ -8,7 +8,7 @@ import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.NewLink;
 
-/** {@code parley network invite}: makes a link for people or for a node. */
+/// `parley network invite`: makes a link for people or for a node.
 final class InviteCommand extends Command implements Runnable {
 
   private static final String FOR_NODE =

@@ -2,7 +2,7 @@ package dev.parley.cli.network;
 
 import dev.parley.cli.shell.Command;
 
-/** {@code parley network links}: lists the links into the network. */
+/// `parley network links`: lists the links into the network.
 final class LinksCommand extends Command implements Runnable {
 
   private final NetworkCommand parent;

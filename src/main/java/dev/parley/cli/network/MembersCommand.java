@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.Locale;
 
-/** {@code parley network members}: lists the people of the network. */
+/// `parley network members`: lists the people of the network.
 final class MembersCommand extends Command implements Runnable {
 
   private final NetworkCommand parent;

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The options that select the node to ask, and the key that signs. */
+/// The options that select the node to ask, and the key that signs.
 final class NetworkAccess {
 
   private final Command command;
@@ -78,20 +78,16 @@ final class NetworkAccess {
     return BlockingClient.blocking(options(user.key(), user::node), user.storage());
   }
 
-  /**
-   * Returns the user's key file, unless the root key signs. An option that selects the root key
-   * overrides the environment.
-   */
+  /// Returns the user's key file, unless the root key signs. An option that selects the root key
+  /// overrides the environment.
   private @Nullable Path userKey() {
     return key.get() != null || data.named() != null || rootKey.get() != null
         ? key.get()
         : UserKeyFile.inEnvironment(command.terminal()).orElse(null);
   }
 
-  /**
-   * Whether the command signs with the root key that the node holds, so that the node can act for
-   * it later.
-   */
+  /// Whether the command signs with the root key that the node holds, so that the node can act for
+  /// it later.
   boolean usesKeyOfNode() {
     return userKey() == null && rootKey.get() == null;
   }

@@ -14,13 +14,13 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** {@code parley network}: shows and changes a private network through one of its nodes. */
+/// `parley network`: shows and changes a private network through one of its nodes.
 public final class NetworkCommand extends Command {
 
   private final NetworkAccess access = new NetworkAccess(this);
   private final Argument<Boolean> json = jsonLinesFlag().inherited();
 
-  /** A connection to a node, and the network that it is in. */
+  /// A connection to a node, and the network that it is in.
   record Session(Command command, BlockingClient link, Network network, boolean json) {
 
     NetworkClient admin() {
@@ -35,7 +35,7 @@ public final class NetworkCommand extends Command {
       command.out().println(json ? Printable.json(object) : text);
     }
 
-    /** Waits for an optional step. On failure, prints a warning and returns empty. */
+    /// Waits for an optional step. On failure, prints a warning and returns empty.
     <T> Optional<T> orWarn(Future<T> step, String problem) {
       return link.await(
           step.map(Optional::ofNullable)
@@ -75,7 +75,7 @@ public final class NetworkCommand extends Command {
     }
   }
 
-  /** Runs a subcommand. An admin then also revokes the links that have ended. */
+  /// Runs a subcommand. An admin then also revokes the links that have ended.
   void run(Command command, Consumer<Session> action) {
     runWithoutHousekeeping(command, action.andThen(NetworkCommand::runHousekeeping));
   }

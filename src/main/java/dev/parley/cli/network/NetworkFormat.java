@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** Formats a network for people and for scripts. The JSON has the names of the HTTP API. */
+/// Formats a network for people and for scripts. The JSON has the names of the HTTP API.
 final class NetworkFormat {
 
   private NetworkFormat() {}

@@ -16,10 +16,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the people and nodes of a network by name. Anybody can choose any name, so it must be
- * unique.
- */
+/// Finds the people and nodes of a network by name. Anybody can choose any name, so it must be
+/// unique.
 final class People {
 
   private static final String NODE = "node";
@@ -28,14 +26,14 @@ final class People {
 
   private final Session session;
 
-  /** All people and nodes, loaded lazily at the first lookup by name. */
+  /// All people and nodes, loaded lazily at the first lookup by name.
   private @Nullable List<Person> all;
 
   People(Session session) {
     this.session = session;
   }
 
-  /** Looks up names only among those who wait for approval. */
+  /// Looks up names only among those who wait for approval.
   static People waiting(Session session) {
     People people = new People(session);
     people.all =
@@ -45,7 +43,7 @@ final class People {
     return people;
   }
 
-  /** Finds what the user typed: a name, or anything that {@link Target} reads. */
+  /// Finds what the user typed: a name, or anything that [Target] reads.
   Target target(String text) {
     return Target.isName(text) ? named(text) : Target.parse(text);
   }
@@ -67,7 +65,7 @@ final class People {
     return new Target(found.getFirst().address(), found.getFirst().standing().equals(NODE));
   }
 
-  /** Compares the names as they are shown, with or without the quotes. */
+  /// Compares the names as they are shown, with or without the quotes.
   private static boolean matches(String name, String text) {
     String shown = Printable.quoted(name);
     return !name.isEmpty()
@@ -78,10 +76,8 @@ final class People {
     return LinkFormat.user(person.address(), person.name()) + "  " + person.standing();
   }
 
-  /**
-   * Returns all candidates, including former members, so that a removed person's name does not
-   * silently select a namesake.
-   */
+  /// Returns all candidates, including former members, so that a removed person's name does not
+  /// silently select a namesake.
   private List<Person> all() {
     if (all == null) {
       all = new ArrayList<>();

@@ -12,7 +12,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** {@code parley network purge}: makes all nodes delete records. */
+/// `parley network purge`: makes all nodes delete records.
 final class PurgeCommand extends Command implements Runnable {
 
   private final NetworkCommand parent;

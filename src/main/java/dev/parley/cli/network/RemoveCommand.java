@@ -22,10 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** {@code parley network remove}: removes a person or a node, or revokes a link. */
+/// `parley network remove`: removes a person or a node, or revokes a link.
 final class RemoveCommand extends Command implements Runnable {
 
-  /** The maximum number of invitees that are listed by name. */
+  /// The maximum number of invitees that are listed by name.
   private static final int SHOWN = 50;
 
   private final NetworkCommand parent;
@@ -154,7 +154,7 @@ final class RemoveCommand extends Command implements Runnable {
     }
   }
 
-  /** Removes a person or a node; returns the people who were removed as well. */
+  /// Removes a person or a node; returns the people who were removed as well.
   private List<Address> remove(Session session, Address target, List<Address> alsoRemoved) {
     List<Address> invitees = removeInvitees.get() ? removeInvitees(session, target) : List.of();
     if (!removeInvitees.get()) {
@@ -175,10 +175,8 @@ final class RemoveCommand extends Command implements Runnable {
     return invitees;
   }
 
-  /**
-   * Revokes a link, or handles a target that is already removed. Returns the people removed as
-   * well.
-   */
+  /// Revokes a link, or handles a target that is already removed. Returns the people removed as
+  /// well.
   private List<Address> revoke(Session session, Address target) {
     Optional<Link> link = session.links(yes.get()).find(session.network().id(), target);
     List<Address> invitees = removeInvitees.get() ? removeInvitees(session, target) : List.of();

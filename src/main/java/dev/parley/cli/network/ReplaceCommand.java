@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley network replace}: locks out somebody's key, and makes a link for their new one. */
+/// `parley network replace`: locks out somebody's key, and makes a link for their new one.
 final class ReplaceCommand extends Command implements Runnable {
   private final NetworkCommand parent;
 

@@ -11,7 +11,7 @@ import dev.parley.client.network.Network;
 import dev.parley.protocol.records.NetworkSettings;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley network set}: changes the name and the settings of the network. */
+/// `parley network set`: changes the name and the settings of the network.
 final class SetCommand extends Command implements Runnable {
 
   private final NetworkCommand parent;

@@ -11,7 +11,7 @@ import dev.parley.protocol.Address;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/** {@code parley network status}: shows the settings, the nodes, and who stores how much. */
+/// `parley network status`: shows the settings, the nodes, and who stores how much.
 final class StatusCommand extends Command implements Runnable {
 
   private final NetworkCommand parent;

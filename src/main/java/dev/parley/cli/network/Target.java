@@ -7,11 +7,9 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A person, node or link that the user has named.
- *
- * @param isNode whether the target was named by the peer id or the name of a node
- */
+/// A person, node or link that the user has named.
+///
+/// @param isNode whether the target was named by the peer id or the name of a node
 record Target(Address address, boolean isNode) {
 
   static Target parse(String text) {
@@ -26,10 +24,8 @@ record Target(Address address, boolean isNode) {
     return new Target(node, true);
   }
 
-  /**
-   * Whether a text is to be looked up as a name. One that looks like an address never is, which
-   * prevents impersonation.
-   */
+  /// Whether a text is to be looked up as a name. One that looks like an address never is, which
+  /// prevents impersonation.
   static boolean isName(String text) {
     return !isAddressOrLink(text) && nodeAddress(text) == null;
   }
@@ -42,7 +38,7 @@ record Target(Address address, boolean isNode) {
     return text.startsWith("0x") || text.contains("#join=");
   }
 
-  /** Returns a node's address, if the text is its peer id. */
+  /// Returns a node's address, if the text is its peer id.
   private static @Nullable Address nodeAddress(String text) {
     try {
       return Signatures.addressOf(NodeId.parse(text));

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code parley network undo}: lists or cancels purges and account deletions. */
+/// `parley network undo`: lists or cancels purges and account deletions.
 final class UndoCommand extends Command implements Runnable {
 
   private final NetworkCommand parent;

@@ -1,7 +1,5 @@
-/**
- * The {@code parley network} commands, which administer the users, nodes and settings of a private
- * network.
- */
+/// The `parley network` commands, which administer the users, nodes and settings of a private
+/// network.
 @NullMarked
 package dev.parley.cli.network;
 

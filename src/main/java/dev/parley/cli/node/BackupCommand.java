@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley backup}: makes a backup of a running or a stopped node. */
+/// `parley backup`: makes a backup of a running or a stopped node.
 public final class BackupCommand extends Command implements Callable<Integer> {
 
   private final DataDirectory data = new DataDirectory(this);

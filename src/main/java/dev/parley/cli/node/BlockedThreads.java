@@ -9,12 +9,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs a warning about blocked threads, at most once a minute; stack traces at debug level. */
+/// Logs a warning about blocked threads, at most once a minute; stack traces at debug level.
 final class BlockedThreads {
 
   private static final Logger LOG = LoggerFactory.getLogger(BlockedThreads.class);
 
-  /** The shortest blocking that is logged. Shorter ones appear only in the metrics. */
+  /// The shortest blocking that is logged. Shorter ones appear only in the metrics.
   private static final long MIN_DELAY = TimeUnit.SECONDS.toNanos(1);
 
   private static final long INTERVAL = TimeUnit.MINUTES.toNanos(1);

@@ -4,7 +4,7 @@ import dev.parley.node.backup.BackupProgress;
 import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;
 
-/** Prints the share of the bytes that is done, every two seconds. A short run prints nothing. */
+/// Prints the share of the bytes that is done, every two seconds. A short run prints nothing.
 final class ByteProgress implements BackupProgress {
 
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(2);

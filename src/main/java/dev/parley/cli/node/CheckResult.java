@@ -3,7 +3,7 @@ package dev.parley.cli.node;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
-/** One finding of a test that doctor runs, with the fields of the checks for disaster recovery. */
+/// One finding of a test that doctor runs, with the fields of the checks for disaster recovery.
 record CheckResult(String risk, String text, @Nullable String step) {
 
   static CheckResult ok(String text) {

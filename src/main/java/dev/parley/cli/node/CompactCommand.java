@@ -22,7 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
-/** {@code parley compact}: rewrites the database of a node without its deleted records. */
+/// `parley compact`: rewrites the database of a node without its deleted records.
 public final class CompactCommand extends Command implements Callable<Integer> {
 
   private static final long POLL_MS = 250;

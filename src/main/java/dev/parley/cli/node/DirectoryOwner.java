@@ -16,11 +16,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Drops privileges: lets root run a command as the owner of a data directory. The node could not
- * write files that root creates there, and a later chown would not survive a kill. The owner could
- * also redirect root's writes with symlinks.
- */
+/// Drops privileges: lets root run a command as the owner of a data directory. The node could not
+/// write files that root creates there, and a later chown would not survive a kill. The owner could
+/// also redirect root's writes with symlinks.
 final class DirectoryOwner {
 
   private static final int ROOT = 0;
@@ -38,10 +36,8 @@ final class DirectoryOwner {
     this.group = group;
   }
 
-  /**
-   * Returns the data directory's owner, if this process runs as root on Linux and the owner is
-   * another user.
-   */
+  /// Returns the data directory's owner, if this process runs as root on Linux and the owner is
+  /// another user.
   static Optional<DirectoryOwner> ifRoot(DataSettings settings) throws IOException {
     Path data = settings.data();
     if (!Files.isDirectory(data) || !Files.exists(THIS_PROCESS)) {
@@ -53,7 +49,7 @@ final class DirectoryOwner {
         : Optional.empty();
   }
 
-  /** Whether the owner owns this path or one of its ancestors. */
+  /// Whether the owner owns this path or one of its ancestors.
   boolean controls(Path path) throws IOException {
     for (Path part = path.toAbsolutePath(); part != null; part = part.getParent()) {
       if (Files.exists(part) && id(part, "uid") == user) {
@@ -67,12 +63,10 @@ final class DirectoryOwner {
     return (Integer) Files.getAttribute(file, "unix:" + name);
   }
 
-  /**
-   * Runs the command again as the owner, and returns its exit code.
-   *
-   * @param input the command's standard input
-   * @param omitted options that are not passed on
-   */
+  /// Runs the command again as the owner, and returns its exit code.
+  ///
+  /// @param input the command's standard input
+  /// @param omitted options that are not passed on
   int run(Command command, Redirect input, String... omitted)
       throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of("setpriv", "--reuid=" + user, "--regid=" + group));
@@ -102,9 +96,7 @@ final class DirectoryOwner {
     }
   }
 
-  /**
-   * Returns this program's Java command line, without the launcher's cache, which belongs to root.
-   */
+  /// Returns this program's Java command line, without the launcher's cache, which belongs to root.
   private static List<String> java() {
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley doctor}: reports whether a node is healthy, and what to do if not. */
+/// `parley doctor`: reports whether a node is healthy, and what to do if not.
 public final class DoctorCommand extends Command implements Callable<Integer> {
 
   private static final int PROBLEMS = 1;
@@ -79,7 +79,7 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /** Adds the results of a test to the node's report, whose state a warning changes. */
+  /// Adds the results of a test to the node's report, whose state a warning changes.
   private static void add(
       JsonObject seen, String field, List<CheckResult> results, String help, String subject) {
     if (results.stream().anyMatch(CheckResult::isWarning)

@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley export}: writes all records of a data directory as JSON lines. */
+/// `parley export`: writes all records of a data directory as JSON lines.
 public final class ExportCommand extends Command implements Callable<Integer> {
 
   private static final int BUFFER_BYTES = 1 << 16;

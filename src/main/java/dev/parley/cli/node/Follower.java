@@ -9,7 +9,7 @@ import dev.parley.node.export.FeedWriter;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/** Polls the node of a data directory for new records indefinitely, across restarts of the node. */
+/// Polls the node of a data directory for new records indefinitely, across restarts of the node.
 final class Follower {
 
   private static final long POLL_MS = 200;
@@ -22,9 +22,7 @@ final class Follower {
   @LateInit private String cursor;
   private boolean isWaiting;
 
-  /**
-   * @param out where the feed writes; it is flushed after each cursor
-   */
+  /// @param out where the feed writes; it is flushed after each cursor
   Follower(OperatorKeyFile operator, FeedWriter feed, PrintWriter out, PrintWriter err) {
     this.operator = operator;
     this.feed = feed;

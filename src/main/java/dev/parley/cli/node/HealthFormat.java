@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Formats a node's health report for its operator, in 80 columns. */
+/// Formats a node's health report for its operator, in 80 columns.
 final class HealthFormat {
 
   private static final int WIDTH = 79;
@@ -54,10 +54,8 @@ final class HealthFormat {
     }
   }
 
-  /**
-   * Returns the base URL of documentation links. Prefers a working public URL, since the operator's
-   * browser is rarely on the server.
-   */
+  /// Returns the base URL of documentation links. Prefers a working public URL, since the
+  /// operator's browser is rarely on the server.
   private static URI documentation(JsonObject seen, URI asked) {
     String url = object(seen, "node").getString("url");
     boolean lacksCertificate =
@@ -66,7 +64,7 @@ final class HealthFormat {
     return url == null || lacksCertificate ? asked : URI.create(url);
   }
 
-  /** Prints the warnings among some checks. Passed checks get one line, and only if all have. */
+  /// Prints the warnings among some checks. Passed checks get one line, and only if all have.
   private void checks(String heading, List<JsonObject> facts, String allPassed, URI docs) {
     if (!facts.isEmpty() && withRisk(facts, "ok").size() == facts.size()) {
       passed.add(allPassed);
@@ -95,10 +93,8 @@ final class HealthFormat {
     notes.forEach(text -> item("-", text));
   }
 
-  /**
-   * Prints the certificate's issuer and expiry. A missing or expiring one is reported separately,
-   * as a problem.
-   */
+  /// Prints the certificate's issuer and expiry. A missing or expiring one is reported separately,
+  /// as a problem.
   private void certificate(@Nullable JsonObject certificate) {
     if (certificate != null) {
       String day = DAY.format(Instant.ofEpochMilli(integer(certificate, "expires")));
@@ -125,7 +121,7 @@ final class HealthFormat {
     link(docs, problem);
   }
 
-  /** Prints a list item, prefixed with a symbol for its severity. */
+  /// Prints a list item, prefixed with a symbol for its severity.
   private void item(String sign, String text) {
     int first = lines.size();
     wrapped(INDENT, text);

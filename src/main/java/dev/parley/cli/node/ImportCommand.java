@@ -41,7 +41,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley import}: verifies the lines of an export file and stores their records. */
+/// `parley import`: verifies the lines of an export file and stores their records.
 public final class ImportCommand extends Command implements Callable<Integer> {
 
   private static final String FROM = "--from";
@@ -105,10 +105,8 @@ public final class ImportCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /**
-   * Marks the data directory as part of a private network. This precedes the first record, so that
-   * a kill cannot leave private records in a node without access control.
-   */
+  /// Marks the data directory as part of a private network. This precedes the first record, so that
+  /// a kill cannot leave private records in a node without access control.
   private void adopt(DataSettings settings, Hash network) {
     Path data = settings.data();
     NodeFiles.requireDirectory(data);
@@ -161,7 +159,7 @@ public final class ImportCommand extends Command implements Callable<Integer> {
         .run(file, read -> progress.show(() -> read + " records read"));
   }
 
-  /** Prints the summary, and then fails if the import had errors. */
+  /// Prints the summary, and then fails if the import had errors.
   private void report(ImportSummary summary) {
     summary
         .refusals()

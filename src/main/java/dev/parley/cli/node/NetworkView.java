@@ -20,16 +20,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats a node and its peers for 80 columns. Text from others is made {@link Printable}. */
+/// Formats a node and its peers for 80 columns. Text from others is made [Printable].
 final class NetworkView {
 
   private static final int WIDTH = 79;
   private static final String INDENT = "      ";
 
-  /**
-   * The sync domains that fit as table columns. Any domain that is out of sync also gets its own
-   * line.
-   */
+  /// The sync domains that fit as table columns. Any domain that is out of sync also gets its own
+  /// line.
   private static final List<String> DOMAINS =
       Stream.of(Domain.values()).limit(4).map(Domain::kind).toList();
 
@@ -46,7 +44,7 @@ final class NetworkView {
     this.peers = objects(network, "peers");
   }
 
-  /** Formats a response to {@code GET /node}. */
+  /// Formats a response to `GET /node`.
   static List<String> of(JsonObject node) {
     try {
       NetworkView view = new NetworkView(node);
@@ -102,7 +100,7 @@ final class NetworkView {
             Locale.ROOT, ", %d in the mesh, %d in sync at the last comparison", meshed, equal);
   }
 
-  /** Whether the response includes the peer ids. */
+  /// Whether the response includes the peer ids.
   private boolean isNamed() {
     return peers.stream().allMatch(peer -> peer.containsKey("peer_id"));
   }

@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code parley node}: runs a node until it is stopped. */
+/// `parley node`: runs a node until it is stopped.
 public final class NodeCommand extends Command implements Callable<Integer> {
 
-  /** The command's result when the node has started and keeps running. */
+  /// The command's result when the node has started and keeps running.
   public static final int RUNS_ON = -1;
 
   private static final int SHUTDOWN_SECONDS = 30;
@@ -166,10 +166,8 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /**
-   * Looks up the logger lazily, since printing the help also creates this command and should not
-   * initialize logging.
-   */
+  /// Looks up the logger lazily, since printing the help also creates this command and should not
+  /// initialize logging.
   private static Logger log() {
     return LoggerFactory.getLogger(NodeCommand.class);
   }
@@ -184,7 +182,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /** Prints a line for the operator. If that fails, the node keeps running. */
+  /// Prints a line for the operator. If that fails, the node keeps running.
   private void announce(String line) {
     try {
       out().println(line);
@@ -204,10 +202,8 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /**
-   * Returns the web client's URL. It must be the public origin, since a browser stores the user's
-   * key per origin.
-   */
+  /// Returns the web client's URL. It must be the public origin, since a browser stores the user's
+  /// key per origin.
   private static String page(NodeOptions options, Parley node) {
     if (options.membership().url() != null) {
       return options.membership().url().toString().replaceFirst("/$", "");
@@ -294,7 +290,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     return listening + met + others + " node=" + node.peerId();
   }
 
-  /** Shutdown hook: stops the node. The exit code is 0 after a clean stop, whatever the signal. */
+  /// Shutdown hook: stops the node. The exit code is 0 after a clean stop, whatever the signal.
   private static void stop(Vertx vertx, Parley node, long seconds) {
     int code = 0;
     try {
@@ -318,7 +314,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     Runtime.getRuntime().halt(code);
   }
 
-  /** Whether the launcher has asked Java for a class archive, which delays the exit. */
+  /// Whether the launcher has asked Java for a class archive, which delays the exit.
   private static boolean archivesClassesAtExit() {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .anyMatch(argument -> argument.startsWith("-XX:ArchiveClassesAtExit="));

@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The options that select the operator key with which a command signs. */
+/// The options that select the operator key with which a command signs.
 final class OperatorKeyFile {
 
   private final Command command;
@@ -33,9 +33,8 @@ final class OperatorKeyFile {
     this(command, true);
   }
 
-  /**
-   * Creates the options for a command that works on the data directory, and so accepts no user key.
-   */
+  /// Creates the options for a command that works on the data directory, and so accepts no user
+  /// key.
   static OperatorKeyFile ofDataDirectory(Command command) {
     return new OperatorKeyFile(command, false);
   }
@@ -62,7 +61,7 @@ final class OperatorKeyFile {
                 "A file whose first line is the passphrase of --key.");
   }
 
-  /** Returns the data directory given by {@code --data}. */
+  /// Returns the data directory given by `--data`.
   @Nullable Path data() {
     return data.named();
   }
@@ -79,7 +78,7 @@ final class OperatorKeyFile {
     return key != null && (key.get() != null || requireNonNull(passphraseFile).get() != null);
   }
 
-  /** The operator's key; fails if neither key file is available. */
+  /// The operator's key; fails if neither key file is available.
   SigningKey require() {
     return find()
         .orElseThrow(() ->
@@ -90,7 +89,7 @@ final class OperatorKeyFile {
                     data.settings().keyFile())));
   }
 
-  /** Says what to do if the node has refused the key. Returns other failures as they are. */
+  /// Says what to do if the node has refused the key. Returns other failures as they are.
   static RuntimeException explain(ApiException refusal, SigningKey key, URI node) {
     return refusal.code().equals("not_operator") || refusal.code().equals("not_invited")
         ? new Failure(
@@ -103,7 +102,7 @@ final class OperatorKeyFile {
         : refusal;
   }
 
-  /** Explains that the node's key is not where the settings say. */
+  /// Explains that the node's key is not where the settings say.
   static String missing(Path keyFile) {
     return String.format(
         Locale.ROOT,
@@ -112,7 +111,7 @@ final class OperatorKeyFile {
         keyFile);
   }
 
-  /** The operator's key; empty if neither key file is available. */
+  /// The operator's key; empty if neither key file is available.
   Optional<SigningKey> find() {
     if (key != null && key.get() != null) {
       return Optional.of(

@@ -42,23 +42,21 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Tests the way of members and peers to a node, through its public URL and any proxy there. It
- * never signs with the operator's key, since anybody may answer at that URL. Blocks.
- */
+/// Tests the way of members and peers to a node, through its public URL and any proxy there. It
+/// never signs with the operator's key, since anybody may answer at that URL. Blocks.
 final class PublicUrlCheck {
 
   static final String HELP = "/docs/run/tls#proxy-requirements";
 
-  /** Shorter than the node's stream probe, at whose end even a proxy that buffers passes it on. */
+  /// Shorter than the node's stream probe, at whose end even a proxy that buffers passes it on.
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** Enough for the peer id, or the code of an error, which begin the node's responses. */
+  /// Enough for the peer id, or the code of an error, which begin the node's responses.
   private static final int HEAD_BYTES = 512;
 
   private static final Pattern WEB_SOCKET_ADDRESS = Pattern.compile("/wss?(/|$)");
 
-  /** The status of a response, and the beginning of its body. */
+  /// The status of a response, and the beginning of its body.
   private record Answer(int status, String head) {
 
     boolean has(String jsonString) {
@@ -78,7 +76,7 @@ final class PublicUrlCheck {
     this.url = url;
   }
 
-  /** Tests the URL in a response of {@code GET /operator}; no result if the node has none. */
+  /// Tests the URL in a response of `GET /operator`; no result if the node has none.
   static List<CheckResult> of(JsonObject report) {
     String url = object(report, "node").getString("url");
     return url == null ? List.of() : new PublicUrlCheck(report, URI.create(url)).check();
@@ -114,7 +112,7 @@ final class PublicUrlCheck {
     return results;
   }
 
-  /** Only a note: a router without hairpin NAT may answer with a certificate of its own. */
+  /// Only a note: a router without hairpin NAT may answer with a certificate of its own.
   private CheckResult unreachable(CompletionException e) {
     // The remedy is part of the text, since a note's step is printed only as JSON.
     String why =
@@ -142,7 +140,7 @@ final class PublicUrlCheck {
     }
   }
 
-  /** Uploads a piece with an invalid signature, which a node reads in full and never stores. */
+  /// Uploads a piece with an invalid signature, which a node reads in full and never stores.
   private CheckResult body() {
     String claim = "passes request bodies of 256 KiB";
     SigningKey nobody = SigningKey.random();
@@ -191,7 +189,7 @@ final class PublicUrlCheck {
                 + " `proxy_set_header Connection \"upgrade\"`.");
   }
 
-  /** Asks for a WebSocket with Vert.x, since the JDK's client reads a refusal without any limit. */
+  /// Asks for a WebSocket with Vert.x, since the JDK's client reads a refusal without any limit.
   private Answer upgrade() {
     RequestOptions request =
         new RequestOptions()
@@ -264,7 +262,7 @@ final class PublicUrlCheck {
     return HttpRequest.newBuilder(BaseUrl.resolve(url, path));
   }
 
-  /** Waits until the response has ended or has at least this many bytes, and drops the rest. */
+  /// Waits until the response has ended or has at least this many bytes, and drops the rest.
   private Answer send(HttpRequest.Builder request, int bytes) {
     CompletableFuture<Answer> answer = new CompletableFuture<>();
     StringBuilder head = new StringBuilder();

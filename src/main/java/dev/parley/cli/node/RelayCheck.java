@@ -18,17 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Tests from the node's machine that the TURN relay works, and that nobody can abuse it. Blocks.
- */
+/// Tests from the node's machine that the TURN relay works, and that nobody can abuse it. Blocks.
 final class RelayCheck {
 
   static final String HELP = "/docs/run/calls";
 
-  /**
-   * An address of the loopback network, and one of each private network. The Debian package blocks
-   * 127.0.0.1 in its firewall, where this check would see no refusal.
-   */
+  /// An address of the loopback network, and one of each private network. The Debian package blocks
+  /// 127.0.0.1 in its firewall, where this check would see no refusal.
   private static final List<String> PRIVATE_PEERS =
       List.of("127.0.0.53", "10.0.0.1", "172.16.0.1", "192.168.0.1");
 
@@ -42,7 +38,7 @@ final class RelayCheck {
         List.of("-u", server.getString("username", ""), "-w", server.getString("credential", ""));
   }
 
-  /** Tests the server in a response of {@code GET /operator/ice}. */
+  /// Tests the server in a response of `GET /operator/ice`.
   static List<CheckResult> of(JsonObject server) {
     List<TurnUrl> urls =
         server.getJsonArray("urls", new JsonArray()).stream()
@@ -144,9 +140,7 @@ final class RelayCheck {
     return passedIf(probe.has(TurnProbe.REFUSED), "refuses to open TCP connections");
   }
 
-  /**
-   * Sends packets through the relay to a port of this process, since coturn cannot filter by port.
-   */
+  /// Sends packets through the relay to a port of this process, since coturn cannot filter by port.
   private CheckResult otherPorts(TurnUrl url, String relayAddress) throws IOException {
     try (DatagramSocket service = new DatagramSocket()) {
       TurnProbe probe =
@@ -172,7 +166,7 @@ final class RelayCheck {
     }
   }
 
-  /** Reports a refusal only if the probe has seen it: a probe that breaks off proves nothing. */
+  /// Reports a refusal only if the probe has seen it: a probe that breaks off proves nothing.
   private static CheckResult passedIf(boolean isProven, String claim) {
     return isProven
         ? CheckResult.ok("The relay " + claim + ".")

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
-/** {@code parley repair}: builds new databases from the readable data of damaged ones. */
+/// `parley repair`: builds new databases from the readable data of damaged ones.
 public final class RepairCommand extends Command implements Callable<Integer> {
 
   private final DataDirectory data = new DataDirectory(this);

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley restore}: restores, lists or checks backups. */
+/// `parley restore`: restores, lists or checks backups.
 public final class RestoreCommand extends Command implements Callable<Integer> {
 
   private static final int DAMAGED = 1;
@@ -133,10 +133,8 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
     return name == null || name.equals(backup.name()) || name.matches("0*" + backup.number());
   }
 
-  /**
-   * Refuses to choose among backups of different nodes. A new server may have backed up its own
-   * empty network before the old backups were copied.
-   */
+  /// Refuses to choose among backups of different nodes. A new server may have backed up its own
+  /// empty network before the old backups were copied.
   private void requireOneNode(List<Backup> backups) {
     Map<String, String> newest = new LinkedHashMap<>();
     for (Backup backup : backups) {

@@ -21,13 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * A client of the running node that has a data directory open. Commands read, store and compact
- * through it.
- */
+/// A client of the running node that has a data directory open. Commands read, store and compact
+/// through it.
 final class RunningNode implements AutoCloseable {
 
-  /** The batch size of a request: half of the default body limit. A larger record is sent alone. */
+  /// The batch size of a request: half of the default body limit. A larger record is sent alone.
   private static final int BODY_BYTES = 128 * 1024;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -50,7 +48,7 @@ final class RunningNode implements AutoCloseable {
     link = BlockingClient.blocking(options.withTimeouts(options.connectTimeout(), TIMEOUT));
   }
 
-  /** Stores records in order, as if they came from a peer. */
+  /// Stores records in order, as if they came from a peer.
   List<Outcome> store(List<SignedRecord> records) {
     JsonArray results = new JsonArray();
     JsonArray entries = new JsonArray();
@@ -84,15 +82,13 @@ final class RunningNode implements AutoCloseable {
     };
   }
 
-  /**
-   * A page of the node's arrival log.
-   *
-   * @param cursor the position after this page
-   * @param more whether the next page is available immediately
-   */
+  /// A page of the node's arrival log.
+  ///
+  /// @param cursor the position after this page
+  /// @param more whether the next page is available immediately
   record Arrivals(List<SignedRecord> records, String cursor, boolean more) {}
 
-  /** The records after a cursor. A failure has the client's exception as its cause. */
+  /// The records after a cursor. A failure has the client's exception as its cause.
   Arrivals arrivals(String cursor) {
     JsonObject json =
         await(link.client().requests().get(RECORDS + "?after=" + cursor, body -> body));

@@ -13,9 +13,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/**
- * {@code parley save-keys}: prints the keys that a replacement server needs for disaster recovery.
- */
+/// `parley save-keys`: prints the keys that a replacement server needs for disaster recovery.
 public final class SaveKeysCommand extends Command implements Callable<Integer> {
 
   private final DataDirectory data = new DataDirectory(this);

@@ -29,13 +29,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley stats}: shows statistics of a data directory, or a node's network state. */
+/// `parley stats`: shows statistics of a data directory, or a node's network state.
 public final class StatsCommand extends Command implements Callable<Integer> {
 
-  /** Moves the cursor to the top left and clears the screen. */
+  /// Moves the cursor to the top left and clears the screen.
   private static final String CLEAR = "\u001b[H\u001b[2J";
 
-  /** With fewer messages, the fixed size of a database would dominate their average. */
+  /// With fewer messages, the fixed size of a database would dominate their average.
   private static final int MIN_AVERAGED_MESSAGES = 10_000;
 
   private final OperatorKeyFile operator = new OperatorKeyFile(this);
@@ -103,10 +103,8 @@ public final class StatsCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /**
-   * Connects with the operator key if it is available, since only operators see the identities of
-   * peers.
-   */
+  /// Connects with the operator key if it is available, since only operators see the identities of
+  /// peers.
   private BlockingClient client() {
     SigningKey key = operator.find().orElseGet(SigningKey::random);
     return BlockingClient.blocking(ClientOptions.of(node.get(), key));

@@ -11,10 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/**
- * The output of one run of coturn's test client. Its exit code does not say what has failed, and is
- * 0 even if all packets were lost.
- */
+/// The output of one run of coturn's test client. Its exit code does not say what has failed, and
+/// is 0 even if all packets were lost.
 record TurnProbe(String output) {
 
   static final String PROGRAM = "turnutils_uclient";
@@ -30,7 +28,7 @@ record TurnProbe(String output) {
   private static final int TIMEOUT_SECONDS = 15;
   private static final int MAX_OUTPUT_BYTES = 64 * 1024;
 
-  /** Runs the client until it prints {@code goal}, exits or times out. */
+  /// Runs the client until it prints `goal`, exits or times out.
   static CompletableFuture<TurnProbe> start(TurnUrl url, Pattern goal, List<String> options)
       throws IOException {
     List<String> command =
@@ -74,7 +72,7 @@ record TurnProbe(String output) {
     return line.matcher(output).find();
   }
 
-  /** Returns the IP address of the allocation, which must have succeeded. */
+  /// Returns the IP address of the allocation, which must have succeeded.
   String relayAddress() {
     return ALLOCATED.matcher(output).results().findFirst().orElseThrow().group(1);
   }

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 
-/** {@code parley verify}: checks a data directory. */
+/// `parley verify`: checks a data directory.
 public final class VerifyCommand extends Command implements Callable<Integer> {
 
   private static final int DISAGREES = 1;

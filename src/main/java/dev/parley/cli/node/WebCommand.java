@@ -25,13 +25,11 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code parley web}: serves this program's own copy of the web client, for a node that somebody
- * else runs.
- */
+/// `parley web`: serves this program's own copy of the web client, for a node that somebody else
+/// runs.
 public final class WebCommand extends Command implements Callable<Integer> {
 
-  /** The start of the default port range, which lies below the ephemeral ports. */
+  /// The start of the default port range, which lies below the ephemeral ports.
   private static final int FIRST_PORT = 20_000;
 
   private static final int PORTS = 10_000;
@@ -71,7 +69,7 @@ public final class WebCommand extends Command implements Callable<Integer> {
     return NodeCommand.RUNS_ON;
   }
 
-  /** A stable port for each node, because a browser's storage is tied to the port. */
+  /// A stable port for each node, because a browser's storage is tied to the port.
   static int usualPort(URI node) {
     String authority = node.getRawAuthority().toLowerCase(Locale.ROOT);
     return FIRST_PORT + Math.floorMod((authority + BaseUrl.prefix(node)).hashCode(), PORTS);
@@ -113,7 +111,7 @@ public final class WebCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /** Opens the user's browser if possible. The address was already printed to the terminal. */
+  /// Opens the user's browser if possible. The address was already printed to the terminal.
   private void open(URI page) {
     List<String> opening = new ArrayList<>(browser());
     if (opening.isEmpty()) {

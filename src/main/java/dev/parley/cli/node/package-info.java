@@ -1,4 +1,4 @@
-/** The operator's commands, which run, inspect, back up and repair a node. */
+/// The operator's commands, which run, inspect, back up and repair a node.
 @NullMarked
 package dev.parley.cli.node;
 

@@ -11,10 +11,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ScopeType;
 
-/** An option or a positional parameter of a {@link Command}, and its value after parsing. */
+/// An option or a positional parameter of a [Command], and its value after parsing.
 public final class Argument<T extends @Nullable Object> implements Supplier<T> {
 
-  /** The builder of an option; null exactly if this argument is a positional parameter. */
+  /// The builder of an option; null exactly if this argument is a positional parameter.
   private final OptionSpec.@Nullable Builder option;
 
   private final PositionalParamSpec.@Nullable Builder parameter;
@@ -33,13 +33,13 @@ public final class Argument<T extends @Nullable Object> implements Supplier<T> {
     this.absent = absent;
   }
 
-  /** Sets the default of an option, which its help shows in place of {@code ${DEFAULT-VALUE}}. */
+  /// Sets the default of an option, which its help shows in place of `${DEFAULT-VALUE}`.
   public Argument<T> byDefault(String value) {
     option().defaultValue(value);
     return this;
   }
 
-  /** Lets an option be given without a value, which then means {@code value}. */
+  /// Lets an option be given without a value, which then means `value`.
   public Argument<T> withoutValue(String value) {
     option().arity("0..1").fallbackValue(value);
     return this;
@@ -50,7 +50,7 @@ public final class Argument<T extends @Nullable Object> implements Supplier<T> {
     return this;
   }
 
-  /** Lets all subcommands accept an option too. */
+  /// Lets all subcommands accept an option too.
   public Argument<T> inherited() {
     option().scopeType(ScopeType.INHERIT);
     return this;
@@ -75,10 +75,8 @@ public final class Argument<T extends @Nullable Object> implements Supplier<T> {
     return spec;
   }
 
-  /**
-   * Returns the parsed value. An absent argument without a default is false, an empty list, or
-   * null.
-   */
+  /// Returns the parsed value. An absent argument without a default is false, an empty list, or
+  /// null.
   @Override
   @SuppressWarnings("NullAway") // T is nullable if the argument may be absent.
   public T get() {

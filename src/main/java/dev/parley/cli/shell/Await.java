@@ -10,15 +10,15 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
-/** Waits for futures in commands. */
+/// Waits for futures in commands.
 public final class Await {
 
   private Await() {}
 
-  /** Turns off Vert.x's warnings about a blocked event loop, which would disturb a chat. */
+  /// Turns off Vert.x's warnings about a blocked event loop, which would disturb a chat.
   private static final long NO_REPORTS_MS = TimeUnit.DAYS.toMillis(365);
 
-  /** A Vert.x with few threads, for a client. */
+  /// A Vert.x with few threads, for a client.
   public static Vertx vertx() {
     if (LoggerFactory.getLogger("io.vertx") instanceof Logger logback) {
       logback.setLevel(Level.ERROR);

@@ -26,16 +26,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A synchronous facade of the client for CLI commands, which wait for each response. */
+/// A synchronous facade of the client for CLI commands, which wait for each response.
 public final class BlockingClient implements AutoCloseable {
 
-  /** The Vert.x instance, unless the client runs without an event loop. */
+  /// The Vert.x instance, unless the client runs without an event loop.
   private final @Nullable Vertx vertx;
 
   private final ParleyClientImpl client;
   private final EncryptedClient encrypted;
 
-  /** The chat client, which only commands that chat have. */
+  /// The chat client, which only commands that chat have.
   private final @Nullable ChatClientImpl chat;
 
   private @Nullable PrintWriter err;
@@ -49,7 +49,7 @@ public final class BlockingClient implements AutoCloseable {
     this.client = encrypted.plain();
   }
 
-  /** A client without a user, for requests without a signature. */
+  /// A client without a user, for requests without a signature.
   public static BlockingClient anonymous(URI node) {
     return open(ClientOptions.of(node, SigningKey.random()), null);
   }
@@ -59,22 +59,19 @@ public final class BlockingClient implements AutoCloseable {
     return new BlockingClient(vertx, ParleyClientImpl.create(vertx, options), storage);
   }
 
-  /** A client without an event loop, for a command that sends a few requests and exits. */
+  /// A client without an event loop, for a command that sends a few requests and exits.
   public static BlockingClient blocking(ClientOptions options, @Nullable ChatStorage storage) {
     return new BlockingClient(null, ParleyClientImpl.blocking(options), storage);
   }
 
-  /**
-   * Opens a blocking client without local storage or node discovery, for commands that do not chat.
-   */
+  /// Opens a blocking client without local storage or node discovery, for commands that do not
+  /// chat.
   public static BlockingClient blocking(ClientOptions options) {
     return blocking(options, null);
   }
 
-  /**
-   * Enables a notice on close if the client has failed over to a discovered node, or has requested
-   * keys.
-   */
+  /// Enables a notice on close if the client has failed over to a discovered node, or has requested
+  /// keys.
   public BlockingClient reportingTo(PrintWriter err) {
     this.err = err;
     return this;
@@ -88,7 +85,7 @@ public final class BlockingClient implements AutoCloseable {
     return client;
   }
 
-  /** Asks the node whether it serves only the members of a private network. */
+  /// Asks the node whether it serves only the members of a private network.
   public boolean isPrivate() {
     return Access.PRIVATE.toString().equals(await(client.status()).getValue("access"));
   }
@@ -97,7 +94,7 @@ public final class BlockingClient implements AutoCloseable {
     return requireNonNull(chat);
   }
 
-  /** Finds the users and groups that the arguments of a command name. */
+  /// Finds the users and groups that the arguments of a command name.
   public NameResolver resolve() {
     return new NameResolver(chat());
   }
@@ -106,10 +103,8 @@ public final class BlockingClient implements AutoCloseable {
     return encrypted;
   }
 
-  /**
-   * The nicknames or names of the users who have one and are not blocked. Only for showing: bots
-   * are marked, and a name that imitates the mark is left out.
-   */
+  /// The nicknames or names of the users who have one and are not blocked. Only for showing: bots
+  /// are marked, and a name that imitates the mark is left out.
   public Map<Address, String> names(Collection<Address> users) {
     Map<Address, String> names =
         new TreeMap<>(await(chat == null ? encrypted.names(users) : chat.names(users)));
@@ -125,22 +120,22 @@ public final class BlockingClient implements AutoCloseable {
     return names;
   }
 
-  /** Returns the local copy of the settings shared between the user's devices. */
+  /// Returns the local copy of the settings shared between the user's devices.
   public SharedSettings settings() {
     return await(chat().devices().settings());
   }
 
-  /** Syncs the shared settings with the user's other devices, ignoring failures. */
+  /// Syncs the shared settings with the user's other devices, ignoring failures.
   public void sync() {
     await(chat().devices().sync().otherwiseEmpty());
   }
 
-  /** Syncs the shared settings if there are unsent changes, or the last check was hours ago. */
+  /// Syncs the shared settings if there are unsent changes, or the last check was hours ago.
   public void syncIfDue() {
     await(chat().devices().syncIfDue());
   }
 
-  /** The events after a cursor, or from now on if it is null. */
+  /// The events after a cursor, or from now on if it is null.
   public BlockingEvents events(@Nullable String after) {
     return new BlockingEvents(chat().events(after));
   }

@@ -5,12 +5,12 @@ import io.vertx.core.streams.ReadStream;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Adapts the stream of live events to blocking, pull-based reads. */
+/// Adapts the stream of live events to blocking, pull-based reads.
 public final class BlockingEvents implements AutoCloseable {
 
   private final ReadStream<ChatEvent> stream;
 
-  /** The hand-off queue, with at most one event or the failure that ended the stream. */
+  /// The hand-off queue, with at most one event or the failure that ended the stream.
   private final BlockingQueue<Object> next = new LinkedBlockingQueue<>();
 
   public BlockingEvents(ReadStream<ChatEvent> stream) {

@@ -17,18 +17,16 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 
-/**
- * A command of the command line. A subclass declares its options and parameters in fields, and its
- * subcommands in its constructor. If it does something itself, it implements {@link Runnable} or
- * {@link java.util.concurrent.Callable}; a result of type {@link Integer} is the exit code.
- *
- * <p>Commands use picocli's programmatic API, because reading its annotations is slow: Java
- * generates a proxy class for each annotation type at every start.
- */
+/// A command of the command line. A subclass declares its options and parameters in fields, and its
+/// subcommands in its constructor. If it does something itself, it implements [Runnable] or
+/// [java.util.concurrent.Callable]; a result of type [Integer] is the exit code.
+///
+/// Commands use picocli's programmatic API, because reading its annotations is slow: Java generates
+/// a proxy class for each annotation type at every start.
 @SuppressWarnings("this-escape") // The spec only stores the reference.
 public abstract class Command {
 
-  /** The help for a parameter that is read with {@link #textOrInput}. */
+  /// The help for a parameter that is read with [#textOrInput].
   public static final String TEXT_HELP =
       "`-` reads it from standard input. After `--`, no text is taken for an option.";
 
@@ -38,9 +36,7 @@ public abstract class Command {
   private int parameterCount;
   @LateInit private Terminal terminal;
 
-  /**
-   * @param description lines of the help; the list of commands shows the first one
-   */
+  /// @param description lines of the help; the list of commands shows the first one
   public Command(String... description) {
     spec.usageMessage().description(description);
   }
@@ -49,23 +45,23 @@ public abstract class Command {
     return flag(OptionSpec.builder(name).description(help));
   }
 
-  /** Declares a flag that has a short name too, or a special meaning for picocli. */
+  /// Declares a flag that has a short name too, or a special meaning for picocli.
   public final Argument<Boolean> flag(OptionSpec.Builder option) {
     return add(new Argument<>(option.type(boolean.class), false));
   }
 
-  /** Declares a flag that {@code --no-…} turns off. Its value is null if neither form is given. */
+  /// Declares a flag that `--no-…` turns off. Its value is null if neither form is given.
   public final Argument<@Nullable Boolean> negatableFlag(String name, String... help) {
     OptionSpec.Builder option = OptionSpec.builder(name).description(help).negatable(true);
     return add(new Argument<>(option.type(Boolean.class), null));
   }
 
-  /** Declares {@code --json} for a command that prints a list. */
+  /// Declares `--json` for a command that prints a list.
   public final Argument<Boolean> jsonLinesFlag() {
     return flag("--json", "Print JSON, one object per line.");
   }
 
-  /** Declares an option with a value, which the help calls {@code label}. */
+  /// Declares an option with a value, which the help calls `label`.
   public final <T> Argument<T> option(String name, String label, Class<T> type, String... help) {
     OptionSpec.Builder option = OptionSpec.builder(name).paramLabel(label).description(help);
     return add(new Argument<>(option.type(type), null));
@@ -77,14 +73,14 @@ public abstract class Command {
     return add(new Argument<>(option.type(List.class).auxiliaryTypes(type), List.of()));
   }
 
-  /** Declares the next positional parameter. */
+  /// Declares the next positional parameter.
   public final <T> Argument<T> parameter(String label, Class<T> type, String... help) {
     PositionalParamSpec.Builder parameter = positional(String.valueOf(parameterCount), label, help);
     parameterCount++;
     return add(new Argument<>(parameter.arity("1").type(type), null));
   }
 
-  /** Declares all remaining positional parameters. */
+  /// Declares all remaining positional parameters.
   public final <T> Argument<List<T>> parameters(String label, Class<T> type, String... help) {
     PositionalParamSpec.Builder rest = positional(parameterCount + "..*", label, help);
     return add(new Argument<>(rest.arity("1..*").type(List.class).auxiliaryTypes(type), List.of()));
@@ -120,15 +116,13 @@ public abstract class Command {
     spec.addArgGroup(group.build());
   }
 
-  /** Declares a subcommand, which is created only if it is needed. */
+  /// Declares a subcommand, which is created only if it is needed.
   public final void subcommand(String name, Supplier<Command> command) {
     subcommands.put(name, command);
   }
 
-  /**
-   * Completes picocli's model with the arguments, and with the subcommands that are needed. If none
-   * is, all are added with a description only, for the help.
-   */
+  /// Completes picocli's model with the arguments, and with the subcommands that are needed. If
+  /// none is, all are added with a description only, for the help.
   public final void build(Terminal terminal, Predicate<String> isNeeded) {
     this.terminal = terminal;
     for (Argument<?> argument : arguments) {
@@ -148,16 +142,14 @@ public abstract class Command {
     }
   }
 
-  /**
-   * The text of a message: standard input for {@code -}, otherwise the word itself. After {@code
-   * --} the dash is a text too, so that a script can pass on whatever somebody else wrote.
-   */
+  /// The text of a message: standard input for `-`, otherwise the word itself. After `--` the dash
+  /// is a text too, so that a script can pass on whatever somebody else wrote.
   public final String textOrInput(String word) {
     boolean isLiteral = spec.commandLine().getParseResult().originalArgs().contains("--");
     return word.equals("-") && !isLiteral ? terminal.readAll() : word;
   }
 
-  /** Asks the user to confirm; throws unless the answer is yes. */
+  /// Asks the user to confirm; throws unless the answer is yes.
   public final void confirm(String question) {
     err().print(question + " [y/N] ");
     err().flush();
@@ -183,7 +175,7 @@ public abstract class Command {
     return spec.commandLine().getErr();
   }
 
-  /** An exception that is reported with a hint at the help, and with exit code 2. */
+  /// An exception that is reported with a hint at the help, and with exit code 2.
   public final RuntimeException wrongUsage(String message) {
     return wrongUsage(message, null);
   }

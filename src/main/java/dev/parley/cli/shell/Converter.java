@@ -5,7 +5,7 @@ import java.util.function.Function;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses the value of an argument, and reports a {@link MalformedException} one as wrong usage. */
+/// Parses the value of an argument, and reports a [MalformedException] one as wrong usage.
 public record Converter<T>(Function<String, T> parse) implements ITypeConverter<T> {
 
   @Override

@@ -4,10 +4,10 @@ import dev.parley.node.config.DataSettings;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The option {@code --data}, and the settings of the node whose data a command works on. */
+/// The option `--data`, and the settings of the node whose data a command works on.
 public final class DataDirectory {
 
-  /** The first sentence in the help of {@code --data}. */
+  /// The first sentence in the help of `--data`.
   public static final String HELP = "The node's data directory (default: that of its settings).";
 
   private final Command command;
@@ -18,13 +18,13 @@ public final class DataDirectory {
     this(command, command.option("--data", "DIR", Path.class, HELP));
   }
 
-  /** Uses a {@code --data} option that the command has declared itself. */
+  /// Uses a `--data` option that the command has declared itself.
   public DataDirectory(Command command, Argument<@Nullable Path> option) {
     this.command = command;
     this.option = option;
   }
 
-  /** Returns the directory given by {@code --data}. */
+  /// Returns the directory given by `--data`.
   public @Nullable Path named() {
     return option.get();
   }
@@ -33,7 +33,7 @@ public final class DataDirectory {
     return named() == null ? settings().data() : named();
   }
 
-  /** Returns the node's settings. If they are invalid, the first call prints a warning. */
+  /// Returns the node's settings. If they are invalid, the first call prints a warning.
   public DataSettings settings() {
     if (settings == null) {
       settings = DataSettings.load(command.terminal().environment(), named());
@@ -46,9 +46,8 @@ public final class DataDirectory {
     return settings;
   }
 
-  /**
-   * Returns the node's settings, and fails if they are invalid. Call this before the other methods.
-   */
+  /// Returns the node's settings, and fails if they are invalid. Call this before the other
+  /// methods.
   public DataSettings validSettings() {
     settings = DataSettings.load(command.terminal().environment(), named());
     if (settings.mistake() != null) {

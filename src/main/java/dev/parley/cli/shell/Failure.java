@@ -2,7 +2,7 @@ package dev.parley.cli.shell;
 
 import org.jspecify.annotations.Nullable;
 
-/** Ends a command with an error message for the user. */
+/// Ends a command with an error message for the user.
 public final class Failure extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -9,7 +9,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Reports wrong usage or the failure of a command in one line, and chooses the exit code. */
+/// Reports wrong usage or the failure of a command in one line, and chooses the exit code.
 public final class FailureHandler
     implements IParameterExceptionHandler, IExecutionExceptionHandler {
 
@@ -67,7 +67,7 @@ public final class FailureHandler
     return FAILURE;
   }
 
-  /** Reports that the output can't be written, unless the reader has closed the pipe. */
+  /// Reports that the output can't be written, unless the reader has closed the pipe.
   public static int outputFailed(StandardOutput.Broken failure) {
     if (!failure.isClosedPipe()) {
       System.err.println("parley: " + oneLine(failure));
@@ -75,7 +75,7 @@ public final class FailureHandler
     return FAILURE;
   }
 
-  /** Reports an error and ends the process at once, since running threads would keep it alive. */
+  /// Reports an error and ends the process at once, since running threads would keep it alive.
   public static void halt(Throwable error) {
     System.err.println("parley: " + oneLine(error));
     Runtime.getRuntime().halt(FAILURE);

@@ -6,35 +6,33 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
-/** The user interface of interactive chats: lines of input, lines of output. */
+/// The user interface of interactive chats: lines of input, lines of output.
 public interface LineConsole extends AutoCloseable {
 
-  /** The exit code after Ctrl-C. */
+  /// The exit code after Ctrl-C.
   int INTERRUPTED = 130;
 
-  /** An input event, from a keyboard or a file. */
+  /// An input event, from a keyboard or a file.
   sealed interface Input {
 
     record Typed(String line) implements Input {}
 
-    /** A line that is too long for a message; it is discarded. */
+    /// A line that is too long for a message; it is discarded.
     record TooLong() implements Input {}
 
-    /** Ctrl-D on an empty line, or the end of standard input. */
+    /// Ctrl-D on an empty line, or the end of standard input.
     record Ended() implements Input {}
 
-    /** Ctrl-C on an empty line. */
+    /// Ctrl-C on an empty line.
     record Interrupted() implements Input {}
   }
 
-  /** Starts to read in its own thread, which calls {@code inputs}. */
+  /// Starts to read in its own thread, which calls `inputs`.
   void read(Consumer<Input> inputs);
 
-  /**
-   * Passes each typed line to {@code lines}, until {@code /quit}, the end of the input or Ctrl-C.
-   *
-   * @return the exit code of the command
-   */
+  /// Passes each typed line to `lines`, until `/quit`, the end of the input or Ctrl-C.
+  ///
+  /// @return the exit code of the command
   default int processLines(Consumer<String> lines) throws InterruptedException {
     CompletableFuture<Integer> end = new CompletableFuture<>();
     read(input -> {
@@ -60,20 +58,18 @@ public interface LineConsole extends AutoCloseable {
     }
   }
 
-  /** Shows a line above the one that is being typed. */
+  /// Shows a line above the one that is being typed.
   void show(String line);
 
-  /**
-   * A line editor on a terminal, otherwise plain input and output.
-   *
-   * @param commands commands that Tab completes
-   */
+  /// A line editor on a terminal, otherwise plain input and output.
+  ///
+  /// @param commands commands that Tab completes
   static LineConsole of(Command command, List<String> commands) {
     return LineEditor.open(commands, true)
         .orElseGet(() -> new Plain(command.terminal(), command.out()));
   }
 
-  /** Like {@link #of}, but a pasted text of several lines is one input. */
+  /// Like [#of], but a pasted text of several lines is one input.
   static LineConsole multiline(Command command, List<String> commands) {
     return LineEditor.open(commands, false)
         .orElseGet(() -> new Plain(command.terminal(), command.out()));
@@ -84,7 +80,7 @@ public interface LineConsole extends AutoCloseable {
   @Override
   void close();
 
-  /** Plain lines of input and output, for scripts and simple terminals. */
+  /// Plain lines of input and output, for scripts and simple terminals.
   final class Plain implements LineConsole {
 
     private final Terminal terminal;

@@ -21,7 +21,7 @@ import org.jline.terminal.Size;
 import org.jline.terminal.TerminalBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** A terminal with an input line below the messages. Its history isn't stored, for privacy. */
+/// A terminal with an input line below the messages. Its history isn't stored, for privacy.
 final class LineEditor implements LineConsole {
 
   private static final String PROMPT = "> ";
@@ -53,7 +53,7 @@ final class LineEditor implements LineConsole {
     handleCtrlC();
   }
 
-  /** Handles Ctrl-C as a key, since a signal would interrupt reading and lose the next input. */
+  /// Handles Ctrl-C as a key, since a signal would interrupt reading and lose the next input.
   private void handleCtrlC() {
     Attributes attributes = terminal.getAttributes();
     attributes.setControlChar(Attributes.ControlChar.VINTR, 0);
@@ -70,17 +70,17 @@ final class LineEditor implements LineConsole {
     return reader.getBuffer().clear();
   }
 
-  /** Removes the empty prompt at the end. */
+  /// Removes the empty prompt at the end.
   private void eraseEmptyPrompt() {
     reader.option(LineReader.Option.ERASE_LINE_ON_FINISH, reader.getBuffer().length() == 0);
   }
 
-  /** A line editor on the terminal of this process, if it supports editing. */
+  /// A line editor on the terminal of this process, if it supports editing.
   static Optional<LineConsole> open(List<String> commands, boolean splitsPaste) {
     return terminal().map(terminal -> new LineEditor(terminal, commands, splitsPaste));
   }
 
-  /** Opens the terminal of this process, if it supports cursor movement. */
+  /// Opens the terminal of this process, if it supports cursor movement.
   private static Optional<org.jline.terminal.Terminal> terminal() {
     String type = System.getenv("TERM");
     if (System.console() == null || type == null || type.equals("dumb")) {
@@ -101,7 +101,7 @@ final class LineEditor implements LineConsole {
     }
   }
 
-  /** UTF-8, unless the locale has another encoding: most terminals use it even without a locale. */
+  /// UTF-8, unless the locale has another encoding: most terminals use it even without a locale.
   private static Charset charset() {
     Charset console = requireNonNull(System.console()).charset();
     return console.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : console;

@@ -16,22 +16,20 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Configures the log, which goes to stderr, since stdout is for output that scripts read. */
+/// Configures the log, which goes to stderr, since stdout is for output that scripts read.
 public final class Logging {
 
   private static final String TEXT = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %msg%n";
 
-  /** The log pattern for developers, which includes the class name. */
+  /// The log pattern for developers, which includes the class name.
   private static final String DETAILED = TEXT.replace("%msg", "%logger{0} %msg");
 
   private static final String CONSOLE = "console";
 
   private Logging() {}
 
-  /**
-   * Configures logging programmatically. A file on the class path would also affect programs that
-   * embed a node, and would slow down startup.
-   */
+  /// Configures logging programmatically. A file on the class path would also affect programs that
+  /// embed a node, and would slow down startup.
   public static void configure(String level, boolean json) {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     context.reset();
@@ -48,10 +46,8 @@ public final class Logging {
     silenceLibraries(context, root.getLevel());
   }
 
-  /**
-   * Silences the libraries' reports of broken connections, except at debug level. Each of them
-   * reports a lost member of the cluster again, which the node logs once.
-   */
+  /// Silences the libraries' reports of broken connections, except at debug level. Each of them
+  /// reports a lost member of the cluster again, which the node logs once.
   public static void silenceClusterConnections() {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     if (!context.getLogger(Logger.ROOT_LOGGER_NAME).isDebugEnabled()) {
@@ -60,7 +56,7 @@ public final class Logging {
     }
   }
 
-  /** Changes how much the node itself logs; libraries keep their level. */
+  /// Changes how much the node itself logs; libraries keep their level.
   public static LogControl control() {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     ch.qos.logback.classic.Logger own = context.getLogger("dev.parley");
@@ -77,10 +73,8 @@ public final class Logging {
     };
   }
 
-  /**
-   * Calls {@code watcher} for each {@link Error} before it is logged. Libraries catch and log
-   * errors such as out of memory, after which the node can't run reliably.
-   */
+  /// Calls `watcher` for each [Error] before it is logged. Libraries catch and log errors such as
+  /// out of memory, after which the node can't run reliably.
   public static void watchErrors(Consumer<Error> watcher) {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
@@ -105,7 +99,7 @@ public final class Logging {
     root.addAppender(console);
   }
 
-  /** Raises the log level of noisy libraries. */
+  /// Raises the log level of noisy libraries.
   private static void silenceLibraries(LoggerContext context, Level level) {
     if (level.isGreaterOrEqual(Level.INFO)) {
       // Silences Infinispan, which warns of data loss whenever a cluster member dies, but stores

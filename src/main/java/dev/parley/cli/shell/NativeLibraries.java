@@ -17,11 +17,9 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteJDBCLoader;
 import org.sqlite.util.LibraryLoaderUtil;
 
-/**
- * Loads the native libraries for signatures, encryption, sockets and SQLite, and deletes their
- * files at once, so that even a killed process leaves none behind. Only the launcher's cache keeps
- * a copy. All but SQLite have a slower substitute in Java, so a process runs without them.
- */
+/// Loads the native libraries for signatures, encryption, sockets and SQLite, and deletes their
+/// files at once, so that even a killed process leaves none behind. Only the launcher's cache keeps
+/// a copy. All but SQLite have a slower substitute in Java, so a process runs without them.
 public final class NativeLibraries {
 
   private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir"));
@@ -36,16 +34,14 @@ public final class NativeLibraries {
   private static final String SQLITE_PATH = "org.sqlite.lib.path";
   private static final String SQLITE_TEMPORARY = "org.sqlite.tmpdir";
 
-  /** A private directory for this jar, which the launcher provides. */
+  /// A private directory for this jar, which the launcher provides.
   private static final String CACHE = "parley.cache";
 
   private NativeLibraries() {}
 
-  /**
-   * Loads the signature library from the launcher's cache, where the first command puts it.
-   *
-   * @return false if there is no cache, or libraries can't be loaded from it
-   */
+  /// Loads the signature library from the launcher's cache, where the first command puts it.
+  ///
+  /// @return false if there is no cache, or libraries can't be loaded from it
   public static boolean loadCachedSignatures() {
     if (System.getProperty(SECP256K1_PATH) != null
         || !isCached(SECP256K1_FILE, NativeLibraries::openSecp256k1)) {
@@ -55,10 +51,8 @@ public final class NativeLibraries {
     return true;
   }
 
-  /**
-   * Points the SQLite driver to the library in the launcher's cache, or loads the library now if
-   * there is no cache.
-   */
+  /// Points the SQLite driver to the library in the launcher's cache, or loads the library now if
+  /// there is no cache.
   public static void prepareSqlite() {
     if (System.getProperty(SQLITE_PATH) != null || System.getProperty(SQLITE_TEMPORARY) != null) {
       return;
@@ -75,7 +69,7 @@ public final class NativeLibraries {
     }
   }
 
-  /** Loads the SQLite library. A failure is reported later, when the database is opened. */
+  /// Loads the SQLite library. A failure is reported later, when the database is opened.
   private static boolean loadSqlite(Path parent) {
     try (NativeDirectory directory = NativeDirectory.in(parent)) {
       System.setProperty(SQLITE_TEMPORARY, directory.path().toString());
@@ -87,10 +81,8 @@ public final class NativeLibraries {
     }
   }
 
-  /**
-   * Copies a library into the cache, unless it is there. Returns whether it can be loaded from
-   * there.
-   */
+  /// Copies a library into the cache, unless it is there. Returns whether it can be loaded from
+  /// there.
   private static boolean isCached(String name, Supplier<InputStream> source) {
     String cache = System.getProperty(CACHE);
     return cache != null
@@ -109,16 +101,14 @@ public final class NativeLibraries {
     }
   }
 
-  /**
-   * Loads the signature library, for commands that sign or verify.
-   *
-   * @return false if the temporary directory cannot be used
-   */
+  /// Loads the signature library, for commands that sign or verify.
+  ///
+  /// @return false if the temporary directory cannot be used
   public static boolean loadSignatures() {
     return loadFrom(TEMPORARY, () -> {});
   }
 
-  /** Loads all libraries, from {@code data} if the temporary directory forbids execution. */
+  /// Loads all libraries, from `data` if the temporary directory forbids execution.
   public static void loadAll(Path data) {
     Runnable others =
         () -> {
@@ -131,7 +121,7 @@ public final class NativeLibraries {
     }
   }
 
-  /** Whether libraries can be loaded from {@code parent}, or an operator chose another place. */
+  /// Whether libraries can be loaded from `parent`, or an operator chose another place.
   private static boolean loadFrom(Path parent, Runnable others) {
     if (PROPERTIES.stream().anyMatch(name -> System.getProperty(name) != null)) {
       return true;
@@ -148,10 +138,8 @@ public final class NativeLibraries {
     }
   }
 
-  /**
-   * Unpacks libsecp256k1 for Linux. Its own loader, which does that for other systems, compares the
-   * copy byte by byte and so takes several times as long.
-   */
+  /// Unpacks libsecp256k1 for Linux. Its own loader, which does that for other systems, compares
+  /// the copy byte by byte and so takes several times as long.
   private static void unpackAndLoadSecp256k1(Path directory) throws IOException {
     try (InputStream library = openSecp256k1()) {
       if (library == null || System.getProperty(SECP256K1_PATH) != null) {
@@ -163,7 +151,7 @@ public final class NativeLibraries {
     loadSecp256k1(directory);
   }
 
-  /** The library for this system in the jar. */
+  /// The library for this system in the jar.
   private static @Nullable InputStream openSecp256k1() {
     String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
     String processor = System.getProperty("os.arch").replace("amd64", "x86_64");

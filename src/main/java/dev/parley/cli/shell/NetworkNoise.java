@@ -12,11 +12,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Rate-limits library log output, against log flooding. Netty and Vert.x log some client mistakes
- * as errors, such as a bad HTTP/2 preface. Each of their loggers gets a short burst, then one line
- * a minute.
- */
+/// Rate-limits library log output, against log flooding. Netty and Vert.x log some client mistakes
+/// as errors, such as a bad HTTP/2 preface. Each of their loggers gets a short burst, then one line
+/// a minute.
 final class NetworkNoise extends Filter<ILoggingEvent> {
 
   private static final int BURST = 5;
@@ -46,10 +44,8 @@ final class NetworkNoise extends Filter<ILoggingEvent> {
         .tryTake(slowTime);
   }
 
-  /**
-   * Recognizes the harmless exception that Vert.x 5.2 throws if an HTTP/2 connection breaks while
-   * it refuses a stream.
-   */
+  /// Recognizes the harmless exception that Vert.x 5.2 throws if an HTTP/2 connection breaks while
+  /// it refuses a stream.
   private static boolean isRefusedStream(@Nullable IThrowableProxy thrown) {
     if (thrown == null
         || !thrown.getClassName().equals(NullPointerException.class.getName())
@@ -61,10 +57,8 @@ final class NetworkNoise extends Filter<ILoggingEvent> {
         && top.getMethodName().equals("onConnectionError");
   }
 
-  /**
-   * Recognizes the harmless exception that Vert.x throws after it has handled a failed write to a
-   * lost member of the cluster: its {@code SendContext.tryFail} always returns false.
-   */
+  /// Recognizes the harmless exception that Vert.x throws after it has handled a failed write to a
+  /// lost member of the cluster: its `SendContext.tryFail` always returns false.
   private static boolean isFailedBusWrite(@Nullable IThrowableProxy thrown) {
     if (thrown == null || !thrown.getClassName().equals(IllegalStateException.class.getName())) {
       return false;

@@ -5,10 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Throttles progress output to a line every few seconds, so short tasks print none. Not
- * thread-safe.
- */
+/// Throttles progress output to a line every few seconds, so short tasks print none. Not
+/// thread-safe.
 public final class Progress {
 
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -27,7 +25,7 @@ public final class Progress {
     this.lines = lines;
   }
 
-  /** Prints the text, unless one was printed recently. */
+  /// Prints the text, unless one was printed recently.
   public void show(Supplier<String> text) {
     long now = System.nanoTime();
     if (now - shownAt >= INTERVAL_NANOS) {

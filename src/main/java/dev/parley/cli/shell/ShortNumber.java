@@ -3,14 +3,14 @@ package dev.parley.cli.shell;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Formats numbers in a few characters. */
+/// Formats numbers in a few characters.
 public final class ShortNumber {
 
   private static final String NONE = "-";
 
   private ShortNumber() {}
 
-  /** Formats a count below a billion in at most four characters: 999, 1.2k, 345k, 1.2M. */
+  /// Formats a count below a billion in at most four characters: 999, 1.2k, 345k, 1.2M.
   public static String number(long value) {
     if (value < 1_000) {
       return Long.toString(value);
@@ -26,7 +26,7 @@ public final class ShortNumber {
         Locale.ROOT, scaled < 9.95 ? "%.1f%c" : "%.0f%c", scaled, units.charAt(unit));
   }
 
-  /** Formats a duration in a unit from milliseconds to days, or a dash if it is absent. */
+  /// Formats a duration in a unit from milliseconds to days, or a dash if it is absent.
   public static String time(@Nullable Long millis) {
     if (millis == null) {
       return NONE;
@@ -45,7 +45,7 @@ public final class ShortNumber {
     return millis < 1_000 ? "<1s" : time(millis);
   }
 
-  /** Formats a time measured in microseconds, or a dash for 0. */
+  /// Formats a time measured in microseconds, or a dash for 0.
   public static String micros(long micros) {
     if (micros == 0) {
       return NONE;

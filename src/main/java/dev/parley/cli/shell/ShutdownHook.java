@@ -1,6 +1,6 @@
 package dev.parley.cli.shell;
 
-/** Runs an action when the process is stopped, for example by Ctrl-C, unless closed before. */
+/// Runs an action when the process is stopped, for example by Ctrl-C, unless closed before.
 public final class ShutdownHook implements AutoCloseable {
 
   private final Thread hook;

@@ -12,10 +12,8 @@ import java.nio.charset.Charset;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Standard output that throws when writing fails. {@code System.out} ignores failures, so a command
- * could print half a key on a full disk and succeed.
- */
+/// Standard output that throws when writing fails. `System.out` ignores failures, so a command
+/// could print half a key on a full disk and succeed.
 public final class StandardOutput extends OutputStream {
 
   public static final class Broken extends RuntimeException {
@@ -33,7 +31,7 @@ public final class StandardOutput extends OutputStream {
       return requireNonNull(getCause()).getMessage();
     }
 
-    /** Whether the reader has closed the pipe, as {@code head} does. */
+    /// Whether the reader has closed the pipe, as `head` does.
     boolean isClosedPipe() {
       return isClosedPipe;
     }
@@ -47,10 +45,8 @@ public final class StandardOutput extends OutputStream {
     this.onFailure = onFailure;
   }
 
-  /**
-   * The output of this process, to be opened by the main thread. A failed write throws {@link
-   * Broken} in that thread. In any other one it ends the process, since nobody reads the output.
-   */
+  /// The output of this process, to be opened by the main thread. A failed write throws [Broken] in
+  /// that thread. In any other one it ends the process, since nobody reads the output.
   public static PrintWriter ofProcess(Charset charset) {
     Thread main = Thread.currentThread();
     return writer(
@@ -63,7 +59,7 @@ public final class StandardOutput extends OutputStream {
         });
   }
 
-  /** A writer that calls {@code onFailure} when a write fails, and then throws. */
+  /// A writer that calls `onFailure` when a write fails, and then throws.
   public static PrintWriter writer(
       FileOutputStream out, Charset charset, Consumer<Broken> onFailure) {
     return new PrintWriter(
@@ -86,9 +82,7 @@ public final class StandardOutput extends OutputStream {
     }
   }
 
-  /**
-   * Pipes, sockets and terminals cannot seek, and a write to them fails when the reader has gone.
-   */
+  /// Pipes, sockets and terminals cannot seek, and a write to them fails when the reader has gone.
   private boolean isSeekable() {
     try {
       out.getChannel().position();

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The input of a command: standard input, prompts for secrets, environment variables. */
+/// The input of a command: standard input, prompts for secrets, environment variables.
 public final class Terminal {
 
   private static final int MAX_LINE = 64 * 1024;
@@ -21,9 +21,7 @@ public final class Terminal {
   private final @Nullable Function<String, char[]> secrets;
   private final Map<String, String> environment;
 
-  /**
-   * @param secrets prompts for a secret; null without a terminal
-   */
+  /// @param secrets prompts for a secret; null without a terminal
   public Terminal(
       BufferedReader in,
       @Nullable Function<String, char[]> secrets,
@@ -41,13 +39,13 @@ public final class Terminal {
         System.getenv());
   }
 
-  /** The terminal's encoding; UTF-8 for pipes and files, whatever the locale. */
+  /// The terminal's encoding; UTF-8 for pipes and files, whatever the locale.
   public static Charset charset() {
     Console console = System.console();
     return console == null ? StandardCharsets.UTF_8 : console.charset();
   }
 
-  /** Whether both standard input and standard output are a terminal. */
+  /// Whether both standard input and standard output are a terminal.
   public boolean isAttended() {
     return secrets != null;
   }
@@ -60,7 +58,7 @@ public final class Terminal {
     return Optional.ofNullable(environment.get(name));
   }
 
-  /** Reads a line of standard input, null at its end; throws if it is longer than 64 KiB. */
+  /// Reads a line of standard input, null at its end; throws if it is longer than 64 KiB.
   public @Nullable String readLine() {
     try {
       StringBuilder line = new StringBuilder();
@@ -82,7 +80,7 @@ public final class Terminal {
     }
   }
 
-  /** Skips the rest of a line that was too long for {@link #readLine}. */
+  /// Skips the rest of a line that was too long for [#readLine].
   void skipLine() {
     try {
       int c = in.read();
@@ -94,7 +92,7 @@ public final class Terminal {
     }
   }
 
-  /** Reads the rest of standard input; throws if it is too long for a message. */
+  /// Reads the rest of standard input; throws if it is too long for a message.
   String readAll() {
     StringBuilder text = new StringBuilder();
     for (String line = readLine(); line != null; line = readLine()) {
@@ -106,7 +104,7 @@ public final class Terminal {
     return text.toString();
   }
 
-  /** Prompts for a secret; empty without a terminal. */
+  /// Prompts for a secret; empty without a terminal.
   public Optional<char[]> secret(String prompt) {
     if (secrets == null) {
       return Optional.empty();

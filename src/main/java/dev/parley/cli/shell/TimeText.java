@@ -8,7 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.TimeZone;
 
-/** Formats times in the user's time zone. */
+/// Formats times in the user's time zone.
 public final class TimeText {
 
   public static final DateTimeFormatter DATE =
@@ -16,7 +16,7 @@ public final class TimeText {
 
   private TimeText() {}
 
-  /** The date and the time of day of Unix milliseconds. */
+  /// The date and the time of day of Unix milliseconds.
   public static String date(long ms) {
     return of(DATE, ChatMessages.time(ms));
   }

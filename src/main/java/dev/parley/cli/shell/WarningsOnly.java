@@ -13,13 +13,11 @@ import org.slf4j.helpers.NOPMDCAdapter;
 import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
-/**
- * The log of a command that chats: Parley's own warnings go to stderr, and all else is dropped. It
- * starts much faster than {@link Logging}.
- */
+/// The log of a command that chats: Parley's own warnings go to stderr, and all else is dropped. It
+/// starts much faster than [Logging].
 public final class WarningsOnly implements SLF4JServiceProvider {
 
-  /** Installs this provider. Call it before the first logger is created. */
+  /// Installs this provider. Call it before the first logger is created.
   public static void install() {
     System.setProperty("slf4j.provider", WarningsOnly.class.getName());
     System.setProperty("slf4j.internal.verbosity", "WARN");

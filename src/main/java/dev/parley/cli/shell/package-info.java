@@ -1,4 +1,4 @@
-/** Infrastructure for all commands: argument parsing, terminal I/O, error handling and logging. */
+/// Infrastructure for all commands: argument parsing, terminal I/O, error handling and logging.
 @NullMarked
 package dev.parley.cli.shell;
 

@@ -25,16 +25,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/**
- * A user's key file, opened. The file is the whole account: the signing key, the secret for
- * encrypted messages, and the node. So a copy of it is enough to read and send on another machine.
- * The methods block. Creating or opening the file takes 256 MiB of heap for a moment, for scrypt;
- * {@link ChatStorage#at} needs neither.
- *
- * <p>The file is an Ethereum wallet with two further fields: {@code parley} has the encrypted
- * secret, and {@code parley_node} the URL of the node. It is replaced atomically when one of them
- * changes, so a crash leaves the old file or the new one.
- */
+/// A user's key file, opened. The file is the whole account: the signing key, the secret for
+/// encrypted messages, and the node. So a copy of it is enough to read and send on another machine.
+/// The methods block. Creating or opening the file takes 256 MiB of heap for a moment, for scrypt;
+/// [ChatStorage#at] needs neither.
+///
+/// The file is an Ethereum wallet with two further fields: `parley` has the encrypted secret, and
+/// `parley_node` the URL of the node. It is replaced atomically when one of them changes, so a
+/// crash leaves the old file or the new one.
 @Preview
 public final class Account {
 
@@ -47,12 +45,12 @@ public final class Account {
   private final Path file;
   private final SigningKey key;
 
-  /** The content when the file was opened. */
+  /// The content when the file was opened.
   private final JsonObject opened;
 
   private volatile @Nullable Object node;
 
-  /** The device's storage, which is opened lazily. */
+  /// The device's storage, which is opened lazily.
   private @Nullable ChatStorage storage;
 
   private Account(Path file, byte[] content, SigningKey key) {
@@ -62,13 +60,11 @@ public final class Account {
     this.node = opened.getValue(NODE);
   }
 
-  /**
-   * Creates the key file of a new user. The user has no recovery words, so keep a copy of the file.
-   * As a side effect, web3j appends Bouncy Castle to the security providers of the JVM.
-   *
-   * @throws java.nio.file.FileAlreadyExistsException if the file exists
-   * @throws UnusableKeyException if the heap is too small
-   */
+  /// Creates the key file of a new user. The user has no recovery words, so keep a copy of the
+  /// file. As a side effect, web3j appends Bouncy Castle to the security providers of the JVM.
+  ///
+  /// @throws java.nio.file.FileAlreadyExistsException if the file exists
+  /// @throws UnusableKeyException if the heap is too small
   public static Account create(Path keyFile, char[] passphrase) throws IOException {
     SecureRandom random = new SecureRandom();
     SigningKey key = SigningKey.random(random);
@@ -78,12 +74,10 @@ public final class Account {
     return account;
   }
 
-  /**
-   * Opens a key file with the passphrase in the environment variable {@code PARLEY_PASSPHRASE}.
-   *
-   * @throws UnusableKeyException if the variable is not set or wrong, or if the file is not a key
-   *     file
-   */
+  /// Opens a key file with the passphrase in the environment variable `PARLEY_PASSPHRASE`.
+  ///
+  /// @throws UnusableKeyException if the variable is not set or wrong, or if the file is not a key
+  ///   file
   public static Account open(Path keyFile) throws IOException {
     String passphrase = System.getenv(PASSPHRASE_VARIABLE);
     if (passphrase == null) {
@@ -93,21 +87,17 @@ public final class Account {
     return open(keyFile, passphrase::toCharArray);
   }
 
-  /**
-   * Opens a key file.
-   *
-   * @param passphrase is called once the file has been read
-   * @throws UnusableKeyException if the passphrase is wrong, or if the file is not a key file
-   */
+  /// Opens a key file.
+  ///
+  /// @param passphrase is called once the file has been read
+  /// @throws UnusableKeyException if the passphrase is wrong, or if the file is not a key file
   public static Account open(Path keyFile, Supplier<char[]> passphrase) throws IOException {
     return unlock(keyFile, wallet -> Wallet.decrypt(wallet, passphrase.get()));
   }
 
-  /**
-   * Opens a key file whose key the caller may know already.
-   *
-   * @param decrypt gets the part of the file that never changes, and returns the key in it
-   */
+  /// Opens a key file whose key the caller may know already.
+  ///
+  /// @param decrypt gets the part of the file that never changes, and returns the key in it
   public static Account unlock(Path keyFile, Function<byte[], SigningKey> decrypt)
       throws IOException {
     byte[] content = SecretFile.read(keyFile, MAX_BYTES);
@@ -118,11 +108,9 @@ public final class Account {
     return key;
   }
 
-  /**
-   * Returns the node URL that is saved in the key file, if any.
-   *
-   * @throws UnusableKeyException if the saved value is not a valid URL
-   */
+  /// Returns the node URL that is saved in the key file, if any.
+  ///
+  /// @throws UnusableKeyException if the saved value is not a valid URL
   public Optional<URI> node() {
     try {
       return Optional.ofNullable(node).map(url -> checked(URI.create(url.toString())));
@@ -132,11 +120,9 @@ public final class Account {
     }
   }
 
-  /**
-   * Saves a node URL in the key file, replacing the previous one.
-   *
-   * @throws IllegalArgumentException if a client could not use this URL
-   */
+  /// Saves a node URL in the key file, replacing the previous one.
+  ///
+  /// @throws IllegalArgumentException if a client could not use this URL
   public void rememberNode(URI url) throws IOException {
     String text = checked(url).toString();
     if (!text.equals(node)) {
@@ -149,11 +135,9 @@ public final class Account {
     return ClientOptions.of(url, key).nodes().getFirst();
   }
 
-  /**
-   * Returns the device's local storage, the encrypted database {@code FILE.db} beside the key file.
-   * A new device reads the encryption secret from the key file, and a new secret is written back to
-   * it.
-   */
+  /// Returns the device's local storage, the encrypted database `FILE.db` beside the key file. A
+  /// new device reads the encryption secret from the key file, and a new secret is written back to
+  /// it.
   public synchronized ChatStorage storage() {
     if (storage == null) {
       JsonObject copy = opened.getValue(SECRET) instanceof JsonObject json ? json : null;
@@ -164,10 +148,8 @@ public final class Account {
     return storage;
   }
 
-  /**
-   * Writes the encrypted secret to the key file. Tolerates a read-only file, because the database
-   * also holds the secret.
-   */
+  /// Writes the encrypted secret to the key file. Tolerates a read-only file, because the database
+  /// also holds the secret.
   private void saveSecret(JsonObject copy) {
     try {
       write(SECRET, copy);
@@ -177,10 +159,8 @@ public final class Account {
     }
   }
 
-  /**
-   * Updates a field of the key file. Uses a separate lock, because the storage calls this method
-   * while holding its own.
-   */
+  /// Updates a field of the key file. Uses a separate lock, because the storage calls this method
+  /// while holding its own.
   private void write(String field, Object value) throws IOException {
     synchronized (opened) {
       replace(field, value);

@@ -34,10 +34,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One run that downloads the history of many chats, newest messages first across all chats. A later
- * run skips the ranges that are already in sync with the node. The methods block.
- */
+/// One run that downloads the history of many chats, newest messages first across all chats. A
+/// later run skips the ranges that are already in sync with the node. The methods block.
 final class Backfill {
 
   private final ChatReader reader;
@@ -46,18 +44,16 @@ final class Backfill {
   private final int pageSize;
   private final BooleanSupplier isWanted;
 
-  /** The unfinished catch-up passes, ordered so that the one with the least progress runs next. */
+  /// The unfinished catch-up passes, ordered so that the one with the least progress runs next.
   private final Queue<CatchUp> left =
       new PriorityQueue<>(Comparator.comparing(CatchUp::reached).reversed());
 
   private int done;
 
-  /** The first failure of a chat. The backfill continues with the other chats. */
+  /// The first failure of a chat. The backfill continues with the other chats.
   private @Nullable RuntimeException failure;
 
-  /**
-   * @param isWanted returns false to cancel the backfill after the current step
-   */
+  /// @param isWanted returns false to cancel the backfill after the current step
   Backfill(ChatReader reader, int pageSize, BooleanSupplier isWanted) {
     this.reader = reader;
     this.plain = reader.client.plain();
@@ -66,7 +62,7 @@ final class Backfill {
     this.isWanted = isWanted;
   }
 
-  /** Fetches all messages of the accepted chats. */
+  /// Fetches all messages of the accepted chats.
   FetchProgress fetchAll(Consumer<FetchProgress> progress) {
     Coverage coverage = reader.storage.coverage();
     long listedMs = plain.nowMs();
@@ -94,7 +90,7 @@ final class Backfill {
                 Instant.ofEpochMilli(listedMs))));
   }
 
-  /** Fetches the messages of all chats that were written since a time. */
+  /// Fetches the messages of all chats that were written since a time.
   void fetchSince(long sinceMs) {
     Listing listing = sync.listing();
     listing.fetchBoth(Conversations.MAX_CHATS, Conversations.MAX_CHATS);
@@ -108,7 +104,7 @@ final class Backfill {
     run(chats, sinceMs, () -> {});
   }
 
-  /** Fails if the node is still syncing, since its partial history would look complete. */
+  /// Fails if the node is still syncing, since its partial history would look complete.
   private JsonObject requireCaughtUpNode() {
     if (await(plain.isCatchingUp())) {
       throw new RefusedException(
@@ -117,10 +113,8 @@ final class Backfill {
     return await(plain.status());
   }
 
-  /**
-   * Selects the accepted chats. This includes chats with co-members, and excludes those of blocked
-   * users.
-   */
+  /// Selects the accepted chats. This includes chats with co-members, and excludes those of blocked
+  /// users.
   private List<Recipient> acceptedAmong(Collection<Conversation> rows) {
     StoreView view = reader.view();
     Set<Recipient> requests =
@@ -186,7 +180,7 @@ final class Backfill {
     Optional.ofNullable(ChatReader.tryToFetch(work)).ifPresent(this::skip);
   }
 
-  /** One broken chat does not stop the others, but a failure of the node or the disk does. */
+  /// One broken chat does not stop the others, but a failure of the node or the disk does.
   private void skip(RuntimeException cause) {
     if (isGeneral(cause)) {
       throw cause;
@@ -194,7 +188,7 @@ final class Backfill {
     failure = failure == null ? cause : failure;
   }
 
-  /** Whether a failure affects all chats rather than a single one. */
+  /// Whether a failure affects all chats rather than a single one.
   static boolean isGeneral(@Nullable Throwable cause) {
     return Retries.isTemporary(cause)
         || cause instanceof StorageException

@@ -15,13 +15,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The filter for blocked users. It hides their dialogs, names and group messages, and the groups to
- * which they have added the user, until the user accepts those. It also hides the messages of chats
- * that the user has deleted.
- *
- * @param users all keys of the blocked people
- */
+/// The filter for blocked users. It hides their dialogs, names and group messages, and the groups
+/// to which they have added the user, until the user accepts those. It also hides the messages of
+/// chats that the user has deleted.
+///
+/// @param users all keys of the blocked people
 record Blocking(Address self, Set<Address> users, SharedSettings settings) {
 
   boolean hides(Address user) {
@@ -32,7 +30,7 @@ record Blocking(Address self, Set<Address> users, SharedSettings settings) {
     return chat instanceof Recipient.Peer peer && hides(peer.address());
   }
 
-  /** In a group, the conversation rules decide which messages of a blocked user count. */
+  /// In a group, the conversation rules decide which messages of a blocked user count.
   boolean hides(Recipient chat, Message message) {
     return hidesDialog(chat) || settings.isDeleted(chat, message.hlc(), message.author());
   }
@@ -41,10 +39,8 @@ record Blocking(Address self, Set<Address> users, SharedSettings settings) {
     return hides(author) || hidesDialog(chat);
   }
 
-  /**
-   * Whether to hide a blocked user's op. Titles, descriptions and pins are hidden. Changes of
-   * membership, timer or history stay visible, since they affect who can read messages.
-   */
+  /// Whether to hide a blocked user's op. Titles, descriptions and pins are hidden. Changes of
+  /// membership, timer or history stay visible, since they affect who can read messages.
   boolean hides(MemberOp op) {
     boolean isTitle =
         op.type() == OpType.SET_TITLE
@@ -60,7 +56,7 @@ record Blocking(Address self, Set<Address> users, SharedSettings settings) {
     return shown;
   }
 
-  /** Whether a blocked user has added the local user to a group. */
+  /// Whether a blocked user has added the local user to a group.
   boolean isInvitation(Recipient group, @Nullable GroupState state) {
     return state != null
         && state.membership(self).isMember()
@@ -68,10 +64,8 @@ record Blocking(Address self, Set<Address> users, SharedSettings settings) {
         && !settings.isAccepted(group, state.membership(self).since());
   }
 
-  /**
-   * Whether the user's inviter is blocked. That includes the creator of an invite link, who can
-   * sign with its key and so add somebody who never opened it.
-   */
+  /// Whether the user's inviter is blocked. That includes the creator of an invite link, who can
+  /// sign with its key and so add somebody who never opened it.
   private boolean hidesInviter(GroupState state) {
     Address inviter = requireNonNull(state.membership(self).inviter());
     return hides(inviter)

@@ -74,16 +74,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/**
- * The top layer of the client. Implements {@link ChatClient}, and adds internal methods.
- *
- * <p>This facade delegates sending to {@link ChatWriter}, reading to {@link ChatReader} and live
- * events to {@link ChatFeed}. Those combine the device's store with the {@link EncryptedClient}
- * below. They block, so calls run as {@link Procedures}, never on an event loop. Thread-safe.
- */
+/// The top layer of the client. Implements [ChatClient], and adds internal methods.
+///
+/// This facade delegates sending to [ChatWriter], reading to [ChatReader] and live events to
+/// [ChatFeed]. Those combine the device's store with the [EncryptedClient] below. They block, so
+/// calls run as [Procedures], never on an event loop. Thread-safe.
 public final class ChatClientImpl implements ChatClient {
 
-  /** How long {@link #close} waits for the exchange of keys, and for mention hints. */
+  /// How long [#close] waits for the exchange of keys, and for mention hints.
   private static final long SETTLE_SECONDS = 10;
 
   private final EncryptedClient client;
@@ -98,7 +96,7 @@ public final class ChatClientImpl implements ChatClient {
   private final KnownNodes nodes;
   private final AtomicBoolean isErasing = new AtomicBoolean();
 
-  /** The event streams that the application still references. */
+  /// The event streams that the application still references.
   private final Set<ChatStream<?>> streams =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -124,10 +122,8 @@ public final class ChatClientImpl implements ChatClient {
     procedures.start(reader::eraseExpired);
   }
 
-  /**
-   * Stores signed copies of key grants and shared settings for re-upload, since the message history
-   * does not include them.
-   */
+  /// Stores signed copies of key grants and shared settings for re-upload, since the message
+  /// history does not include them.
   private void keepSigned(Message message) {
     if (!message.directive().isEphemeral()
         && (message.directive().isAddressed() || address().equals(message.peer()))) {
@@ -139,7 +135,7 @@ public final class ChatClientImpl implements ChatClient {
     return procedures.call(() -> new CoMemberChats(asker).isAccepted(chat, reader.blocking()));
   }
 
-  /** Returns false if a chat is the message request of a stranger. */
+  /// Returns false if a chat is the message request of a stranger.
   public Future<Boolean> isAccepted(Recipient chat) {
     return isAccepted(client, chat);
   }
@@ -157,15 +153,13 @@ public final class ChatClientImpl implements ChatClient {
     return client.plain().address();
   }
 
-  /**
-   * Returns the encryption layer, which manages the user's keys and name. It does not filter
-   * blocked users.
-   */
+  /// Returns the encryption layer, which manages the user's keys and name. It does not filter
+  /// blocked users.
   public EncryptedClient encrypted() {
     return client;
   }
 
-  /** Fetches the {@link ChatMessage#downloads} of messages, and cancels uploads. */
+  /// Fetches the [ChatMessage#downloads] of messages, and cancels uploads.
   public FileClient files() {
     return files;
   }
@@ -175,26 +169,25 @@ public final class ChatClientImpl implements ChatClient {
     return client.plain().groups();
   }
 
-  /** Returns the client that creates, redeems and revokes invite links. */
+  /// Returns the client that creates, redeems and revokes invite links.
   public LinkClient links() {
     return LinkClient.of(client.plain())
         .reportingJoins(
             (joined, link) -> ChatReader.tryToFetch(() -> reader.sync.joined(joined, link)));
   }
 
-  /** Returns the client for the node's private network and its members. */
+  /// Returns the client for the node's private network and its members.
   public NetworkClient network() {
     return NetworkClient.of(client.plain());
   }
 
-  /**
-   * Returns the client for settings synced between the user's devices, such as nicknames and mutes.
-   */
+  /// Returns the client for settings synced between the user's devices, such as nicknames and
+  /// mutes.
   public DevicesClient devices() {
     return devices;
   }
 
-  /** Lists and accepts the new keys of other people. */
+  /// Lists and accepts the new keys of other people.
   public KeyChangeClient keyChanges() {
     return new KeyChangeClient(this);
   }
@@ -334,7 +327,7 @@ public final class ChatClientImpl implements ChatClient {
     return client.plain().events(cursor.ofNode(), stream);
   }
 
-  /** Checks the keys after each connection, and when the user's identity has changed. */
+  /// Checks the keys after each connection, and when the user's identity has changed.
   private void requireKeys(LiveEvent event) {
     boolean isOwnIdentity =
         event instanceof NewIdentityImpl it && it.identity().author().equals(address());
@@ -344,9 +337,7 @@ public final class ChatClientImpl implements ChatClient {
     }
   }
 
-  /**
-   * Starts the periodic tasks that are due. They are driven by incoming events instead of a timer.
-   */
+  /// Starts the periodic tasks that are due. They are driven by incoming events instead of a timer.
   void runPeriodicTasks(LiveEvent event) {
     if (!(event instanceof LiveEvent.Interrupted)) {
       housekeeping.runIfDue();
@@ -356,15 +347,13 @@ public final class ChatClientImpl implements ChatClient {
     }
   }
 
-  /**
-   * Terminates expired links and departed admins, and copies purged deletes, for applications that
-   * have no event stream.
-   */
+  /// Terminates expired links and departed admins, and copies purged deletes, for applications that
+  /// have no event stream.
   public Future<Void> runHousekeepingIfDue() {
     return housekeeping.runIfDue().compose(_ -> purgedDeletes.runIfDue());
   }
 
-  /** Erases expired and deleted messages in the background, unless such a run is in progress. */
+  /// Erases expired and deleted messages in the background, unless such a run is in progress.
   private void eraseDue() {
     if (isErasing.compareAndSet(false, true)) {
       procedures.start(reader::eraseDue).onComplete(_ -> isErasing.set(false));
@@ -430,7 +419,7 @@ public final class ChatClientImpl implements ChatClient {
     return procedures.call(() -> reader.find(chat, id));
   }
 
-  /** Looks up a message or a change in the local store only, even if it is hidden. */
+  /// Looks up a message or a change in the local store only, even if it is hidden.
   public Future<Optional<ChatMessage>> knownRecord(Recipient chat, Hash id) {
     return procedures.call(() -> reader.view().find(chat, id));
   }
@@ -449,7 +438,7 @@ public final class ChatClientImpl implements ChatClient {
         ConversationPage::conversations);
   }
 
-  /** Lists only accepted conversations, or only requests. */
+  /// Lists only accepted conversations, or only requests.
   public Future<ReadResult<ConversationPage>> conversations(
       InboxFilter only, int limit, @Nullable String after) {
     return procedures.call(() -> {
@@ -458,11 +447,9 @@ public final class ChatClientImpl implements ChatClient {
     });
   }
 
-  /**
-   * Selects the message requests that should be shown as accepted chats: dialogs with a co-member,
-   * groups and channels to which a co-member has added the user, and listed groups. Co-members are
-   * the members of the user's accepted groups (not channels) and private network.
-   */
+  /// Selects the message requests that should be shown as accepted chats: dialogs with a co-member,
+  /// groups and channels to which a co-member has added the user, and listed groups. Co-members are
+  /// the members of the user's accepted groups (not channels) and private network.
   public Future<Set<Recipient>> fromCoMembers(Collection<Recipient> requests) {
     return procedures.call(() -> new CoMemberChats(client).among(requests));
   }
@@ -472,11 +459,9 @@ public final class ChatClientImpl implements ChatClient {
     return fetchAll(_ -> {}).mapEmpty();
   }
 
-  /**
-   * Fetches all messages of the accepted chats, and reports the progress.
-   *
-   * @param progress is called after each page, and must not block
-   */
+  /// Fetches all messages of the accepted chats, and reports the progress.
+  ///
+  /// @param progress is called after each page, and must not block
   public Future<FetchProgress> fetchAll(Consumer<FetchProgress> progress) {
     return procedures.call(() -> {
       // Re-uploads first, since the restored ops may make more messages visible.
@@ -486,10 +471,8 @@ public final class ChatClientImpl implements ChatClient {
     });
   }
 
-  /**
-   * Returns the stored progress of {@link #fetchAll}, which shows the history that a search cannot
-   * cover yet.
-   */
+  /// Returns the stored progress of [#fetchAll], which shows the history that a search cannot cover
+  /// yet.
   public Future<FetchProgress> fetched() {
     return procedures.call(() -> storage.coverage().progress());
   }
@@ -643,10 +626,8 @@ public final class ChatClientImpl implements ChatClient {
     });
   }
 
-  /**
-   * Describes the effect of an op on its group; empty if it has none, or if the user is not a
-   * member. If the op adds a new reader, that reader is marked as reported.
-   */
+  /// Describes the effect of an op on its group; empty if it has none, or if the user is not a
+  /// member. If the op adds a new reader, that reader is marked as reported.
   public Future<Optional<GroupUpdate>> update(GroupChangeImpl change) {
     MemberOp op = change.op();
     return change.standing() == null || change.isOfNetwork()

@@ -4,7 +4,7 @@ import dev.parley.client.LiveEvent;
 import dev.parley.client.Recipient;
 import org.jspecify.annotations.Nullable;
 
-/** The records that implement {@link ChatEvent}. */
+/// The records that implement [ChatEvent].
 final class ChatEventRecords {
 
   private ChatEventRecords() {}

@@ -48,21 +48,18 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The last stage of the receive path: turns the verified events of one stream into {@link
- * ChatEvent}s.
- *
- * <p>It filters blocked users, has messages decrypted and stored, and deduplicates repeats. An
- * undecryptable message is emitted again when its key arrives. Not thread-safe: events are applied
- * one at a time, and the methods block.
- */
+/// The last stage of the receive path: turns the verified events of one stream into [ChatEvent]s.
+///
+/// It filters blocked users, has messages decrypted and stored, and deduplicates repeats. An
+/// undecryptable message is emitted again when its key arrives. Not thread-safe: events are applied
+/// one at a time, and the methods block.
 final class ChatFeed {
 
   private static final int MAX_EMITTED = 8_192;
   private static final int MAX_CHATS = 1_024;
   private static final long CHECKPOINT_MS = Duration.ofMinutes(5).toMillis();
 
-  /** How many of a chat's latest messages are fetched to find the one that a reply quotes. */
+  /// How many of a chat's latest messages are fetched to find the one that a reply quotes.
   private static final int SEARCHED_FOR_QUOTE = 100;
 
   private final ChatReader reader;
@@ -71,45 +68,37 @@ final class ChatFeed {
   private final Address self;
   private final MissedMessages missed;
 
-  /** The ids of the emitted messages, to deduplicate repeats of the same text. */
+  /// The ids of the emitted messages, to deduplicate repeats of the same text.
   private final Map<Hash, Boolean> emitted = new BoundedMap<>(MAX_EMITTED);
 
-  /**
-   * The ids of the emitted messages that wait for a key, by chat. The messages themselves are in
-   * the store.
-   */
+  /// The ids of the emitted messages that wait for a key, by chat. The messages themselves are in
+  /// the store.
   private final Map<Recipient, Map<Hash, Boolean>> waiting = new BoundedMap<>(MAX_CHATS);
 
-  /** The chats of the messages whose author's join of the network has not arrived, by their ids. */
+  /// The chats of the messages whose author's join of the network has not arrived, by their ids.
   private final Map<Hash, Recipient> unadmitted = new BoundedMap<>(MAX_EMITTED);
 
-  /**
-   * The chats already searched for a quoted message. Each is searched only once, since a reply can
-   * reference any id.
-   */
+  /// The chats already searched for a quoted message. Each is searched only once, since a reply can
+  /// reference any id.
   private final Map<Recipient, Boolean> searched = new BoundedMap<>(MAX_CHATS);
 
-  /**
-   * The chats whose last event was skipped after repeated failures. Their next event is retried
-   * only once.
-   */
+  /// The chats whose last event was skipped after repeated failures. Their next event is retried
+  /// only once.
   private final Map<Recipient, Boolean> givenUp = new BoundedMap<>(MAX_CHATS);
 
-  /** Whether the user has accepted a group to which a blocked user has added them. */
+  /// Whether the user has accepted a group to which a blocked user has added them.
   private final Map<Recipient, Boolean> accepted = new BoundedMap<>(MAX_CHATS);
 
-  /** How often the current event has failed while the node was serving other requests. */
+  /// How often the current event has failed while the node was serving other requests.
   private int failures;
 
   private long lastEventMs;
 
-  /** The high-water mark of the {@link EncryptedClient#keyArrivals} that were processed. */
+  /// The high-water mark of the [EncryptedClient#keyArrivals] that were processed.
   private long lastKeyArrival;
 
-  /**
-   * @param after the cursor at which the stream begins
-   * @param wake see {@link EventMapper#attach}
-   */
+  /// @param after the cursor at which the stream begins
+  /// @param wake see [EventMapper#attach]
   ChatFeed(ChatReader reader, DevicesClient devices, ChatCursor after, Runnable wake) {
     this.reader = reader;
     this.client = reader.client;
@@ -120,10 +109,8 @@ final class ChatFeed {
     this.lastKeyArrival = client.keyArrivals().values().stream().reduce(0L, Math::max);
   }
 
-  /**
-   * Stores an event, and returns the chat events to emit. Throws if the client is closed, if its
-   * storage fails, if it cannot tell what it has missed, or if the event must be retried later.
-   */
+  /// Stores an event, and returns the chat events to emit. Throws if the client is closed, if its
+  /// storage fails, if it cannot tell what it has missed, or if the event must be retried later.
   List<ChatEvent> apply(LiveEvent event) {
     missed.note(event);
     boolean wasBehind = missed.isBehind();
@@ -149,11 +136,9 @@ final class ChatFeed {
     return withCheckpoint(events, event, wasBehind && !missed.isBehind());
   }
 
-  /**
-   * Whether to retry a failed event. During an outage, retries are unlimited. While the node serves
-   * other requests they are limited, so that a poison message that always times out or exceeds the
-   * rate limit cannot stall the stream.
-   */
+  /// Whether to retry a failed event. During an outage, retries are unlimited. While the node
+  /// serves other requests they are limited, so that a poison message that always times out or
+  /// exceeds the rate limit cannot stall the stream.
   private boolean mustRetry(@Nullable Recipient chat, RuntimeException failure) {
     if (!mustPropagate(failure)) {
       return false;
@@ -170,7 +155,7 @@ final class ChatFeed {
     return false;
   }
 
-  /** Whether a failure is not caused by the event, so that the cursor must not advance past it. */
+  /// Whether a failure is not caused by the event, so that the cursor must not advance past it.
   private static boolean mustPropagate(@Nullable Throwable failure) {
     return Retries.isTemporary(failure) || failure instanceof ClosedException;
   }
@@ -184,10 +169,8 @@ final class ChatFeed {
     };
   }
 
-  /**
-   * Emits a periodic checkpoint while all events are hidden, so that the application's saved cursor
-   * does not expire. Another one ends a resync, which a restart would otherwise repeat.
-   */
+  /// Emits a periodic checkpoint while all events are hidden, so that the application's saved
+  /// cursor does not expire. Another one ends a resync, which a restart would otherwise repeat.
   private List<ChatEvent> withCheckpoint(
       List<ChatEvent> events, LiveEvent event, boolean endsResync) {
     long nowMs = reader.nowMs();
@@ -253,7 +236,7 @@ final class ChatFeed {
     }
   }
 
-  /** Fetches the message that a reply quotes, which may predate this device's history. */
+  /// Fetches the message that a reply quotes, which may predate this device's history.
   private void fetchQuote(Recipient chat, Hash id) {
     History history = reader.storage.history();
     FullMessage reply = history.find(chat.chat(self), id);
@@ -290,10 +273,8 @@ final class ChatFeed {
     };
   }
 
-  /**
-   * A blocked user's message in a group is stored, and the conversation rules decide whether it
-   * counts: an admin's delete does. Ephemeral messages do not pass through those rules.
-   */
+  /// A blocked user's message in a group is stored, and the conversation rules decide whether it
+  /// counts: an admin's delete does. Ephemeral messages do not pass through those rules.
   private boolean isHidden(NewMessageImpl arrived, Blocking blocking) {
     Recipient chat = arrived.chat();
     Message message = arrived.message();
@@ -337,9 +318,7 @@ final class ChatFeed {
         && !accepted.computeIfAbsent(chat, _ -> await(client.isListedAsAccepted(chat)));
   }
 
-  /**
-   * Decrypts the messages whose keys have arrived since the last event, and returns their chats.
-   */
+  /// Decrypts the messages whose keys have arrived since the last event, and returns their chats.
   private List<Recipient> decryptWaiting() {
     Map<Recipient, Long> arrivals = client.keyArrivals();
     List<Recipient> chats =
@@ -417,9 +396,7 @@ final class ChatFeed {
     }
   }
 
-  /**
-   * @param ifShown creates the event for a user-visible message
-   */
+  /// @param ifShown creates the event for a user-visible message
   private Optional<ChatEvent> eventOf(
       ChatMessage message,
       @Nullable String cursor,

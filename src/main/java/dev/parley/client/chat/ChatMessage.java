@@ -29,18 +29,14 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A verified and decrypted message, after its edits, reactions and deletes. Its texts are not
- * escaped. Immutable.
- */
+/// A verified and decrypted message, after its edits, reactions and deletes. Its texts are not
+/// escaped. Immutable.
 @Preview
 public final class ChatMessage implements Comparable<ChatMessage> {
 
-  /**
-   * Local metadata of a message.
-   *
-   * @param missing the id of the author's previous text, if the device does not have it
-   */
+  /// Local metadata of a message.
+  ///
+  /// @param missing the id of the author's previous text, if the device does not have it
   record Notes(
       @Nullable Quote quote, @Nullable Hash missing, boolean isLate, boolean isUndelivered) {}
 
@@ -75,14 +71,12 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return new ChatMessage(chat, read, posted, changes, facts, view, other);
   }
 
-  /** Returns the message's chat, which is the recipient for a reply. */
+  /// Returns the message's chat, which is the recipient for a reply.
   public Recipient chat() {
     return chat;
   }
 
-  /**
-   * Returns the message id. A text that had to be signed again keeps the id of its first attempt.
-   */
+  /// Returns the message id. A text that had to be signed again keeps the id of its first attempt.
   public Hash id() {
     return posted.id();
   }
@@ -91,24 +85,23 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return posted.author();
   }
 
-  /** Returns whether the user wrote this message, on any device. */
+  /// Returns whether the user wrote this message, on any device.
   public boolean own() {
     return author().equals(facts.self());
   }
 
-  /** Returns the content after the latest edit. A deleted message has an empty text. */
+  /// Returns the content after the latest edit. A deleted message has an empty text.
   public Content content() {
     return view.content();
   }
 
-  /** Returns the quoted message, if this one is a reply. */
+  /// Returns the quoted message, if this one is a reply.
   public @Nullable Quote quote() {
     return content().refersTo() == null ? null : notes.quote;
   }
 
-  /**
-   * Returns the users whose names are displayed: the author, voters, and quoted or mentioned users.
-   */
+  /// Returns the users whose names are displayed: the author, voters, and quoted or mentioned
+  /// users.
   public List<Address> users() {
     List<Address> users = new ArrayList<>(List.of(author()));
     Quote quote = quote();
@@ -128,12 +121,12 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return List.copyOf(users);
   }
 
-  /** Returns the HLC timestamp, which orders the messages of a chat. */
+  /// Returns the HLC timestamp, which orders the messages of a chat.
   public long hlc() {
     return posted.hlc();
   }
 
-  /** Returns the time that the author signed. */
+  /// Returns the time that the author signed.
   public Instant time() {
     return ChatMessages.time(posted.ts());
   }
@@ -142,7 +135,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return unixMs == 0 ? null : ChatMessages.time(unixMs);
   }
 
-  /** Returns the text, which may be empty. */
+  /// Returns the text, which may be empty.
   public String text() {
     return content().text();
   }
@@ -151,12 +144,12 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return content() instanceof Content.Text text ? text.files() : List.of();
   }
 
-  /** Creates a download for each attached file, to pass to {@link ChatClient#save}. */
+  /// Creates a download for each attached file, to pass to [ChatClient#save].
   public List<FileDownload> downloads() {
     return files().stream().map(file -> FileDownload.of(chat, author(), file)).toList();
   }
 
-  /** Returns the time of the latest edit, if any. */
+  /// Returns the time of the latest edit, if any.
   public @Nullable Instant editedAt() {
     return timeOrNull(view.editedAt());
   }
@@ -165,17 +158,17 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return view.reactions();
   }
 
-  /** Returns the poll, if this message is a poll or an event. */
+  /// Returns the poll, if this message is a poll or an event.
   public @Nullable Poll poll() {
     return content() instanceof Content.Text text ? text.poll() : null;
   }
 
-  /** Returns the voters for each option of the {@link #poll}. */
+  /// Returns the voters for each option of the [#poll].
   public Votes votes() {
     return view.votes();
   }
 
-  /** Returns who deleted this message, if anybody: its author or an admin. */
+  /// Returns who deleted this message, if anybody: its author or an admin.
   public @Nullable Address deletedBy() {
     return switch (view.state()) {
       case HIDDEN, DELETED -> view.admin() == null ? author() : view.admin();
@@ -183,14 +176,12 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     };
   }
 
-  /** Returns the expiry time, if this is a disappearing message. */
+  /// Returns the expiry time, if this is a disappearing message.
   public @Nullable Instant disappearsAt() {
     return timeOrNull(view.disappearsAt());
   }
 
-  /**
-   * Returns whether the author's previous message is missing, because the node does not list it.
-   */
+  /// Returns whether the author's previous message is missing, because the node does not list it.
   public boolean missingBefore() {
     return missing() != null;
   }
@@ -199,59 +190,55 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return view.state() == MessageView.State.SHOWN ? notes.missing : null;
   }
 
-  /** Returns whether this message arrived after the user's read position had already passed it. */
+  /// Returns whether this message arrived after the user's read position had already passed it.
   public boolean isLate() {
     return notes.isLate;
   }
 
-  /**
-   * Returns whether the node has lost this message of the user and currently rejects its re-upload.
-   * The client keeps retrying.
-   */
+  /// Returns whether the node has lost this message of the user and currently rejects its
+  /// re-upload. The client keeps retrying.
   public boolean isUndelivered() {
     return notes.isUndelivered;
   }
 
-  /** Returns whether this message is from somebody else and mentions the user. */
+  /// Returns whether this message is from somebody else and mentions the user.
   public boolean mentionsUser() {
     return view.mentionsUser();
   }
 
-  /** Returns whether this message was end-to-end encrypted. Otherwise every node could read it. */
+  /// Returns whether this message was end-to-end encrypted. Otherwise every node could read it.
   public boolean isEncrypted() {
     return !(read.protection() instanceof Protection.None);
   }
 
-  /** Returns whether this message is visible to users, as opposed to a control message. */
+  /// Returns whether this message is visible to users, as opposed to a control message.
   public boolean isShown() {
     // Hides a timer message in a group, since only ops set a group's timer.
     boolean isMisplaced = content() instanceof Content.Timer && chat instanceof Recipient.Group;
     return !read.isSilent() && !isMisplaced;
   }
 
-  /**
-   * Returns whether this is a text whose key is missing. Collapse consecutive ones into one line.
-   */
+  /// Returns whether this is a text whose key is missing. Collapse consecutive ones into one line.
   public boolean isUndecrypted() {
     return read.isKeyMissing() && deletedBy() == null;
   }
 
-  /** Returns whether this message is readable and listed in {@code pins}. */
+  /// Returns whether this message is readable and listed in `pins`.
   public boolean isPinnedBy(List<Hash> pins) {
     return pins.contains(id()) && hasText();
   }
 
-  /** Returns whether this is a text that is neither deleted nor undecryptable. */
+  /// Returns whether this is a text that is neither deleted nor undecryptable.
   boolean hasText() {
     return content() instanceof Content.Text && deletedBy() == null;
   }
 
-  /** Returns the actions that the user may perform on this message. */
+  /// Returns the actions that the user may perform on this message.
   Actions actions() {
     return Actions.of(posted, view, facts);
   }
 
-  /** Returns the original message without edits. A deleted message has no content. */
+  /// Returns the original message without edits. A deleted message has no content.
   ReadMessage read() {
     return view.state() == MessageView.State.SHOWN ? read : read.withoutContent();
   }
@@ -264,7 +251,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return posted;
   }
 
-  /** Creates a vote on this poll, and throws if the vote would be invalid. */
+  /// Creates a vote on this poll, and throws if the vote would be invalid.
   Content.Vote vote(List<Integer> options) {
     Poll poll = poll();
     if (poll == null) {
@@ -282,7 +269,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return vote;
   }
 
-  /** Returns the signed time of the user's latest change of a type; 0 if there is none. */
+  /// Returns the signed time of the user's latest change of a type; 0 if there is none.
   long lastOwnChange(Content.Type type) {
     return changes.stream()
         .filter(change -> change.author().equals(facts.self()))
@@ -296,7 +283,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return Position.of(hlc(), id());
   }
 
-  /** Orders messages as a chat displays them. */
+  /// Orders messages as a chat displays them.
   @Override
   public int compareTo(ChatMessage other) {
     int order = Long.compare(hlc(), other.hlc());
@@ -316,7 +303,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return id().hashCode();
   }
 
-  /** Omits the text, to keep it out of logs. */
+  /// Omits the text, to keep it out of logs.
   @Override
   public String toString() {
     return "ChatMessage[" + id() + " by " + author() + "]";

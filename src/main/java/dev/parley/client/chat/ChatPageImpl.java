@@ -5,7 +5,7 @@ import dev.parley.protocol.ReadPosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@link ChatPage}. */
+/// Implements [ChatPage].
 public record ChatPageImpl(
     List<ChatMessage> all,
     List<Rejected> rejected,

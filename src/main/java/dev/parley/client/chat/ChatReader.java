@@ -42,16 +42,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/**
- * The client's read path. Each read first syncs the needed range of a chat from the node into the
- * local store, and then returns a {@link StoreView} of it, so reads also work offline. Thread-safe;
- * the methods block.
- */
+/// The client's read path. Each read first syncs the needed range of a chat from the node into the
+/// local store, and then returns a [StoreView] of it, so reads also work offline. Thread-safe; the
+/// methods block.
 final class ChatReader {
 
   static final int MAX_PAGE = 500;
 
-  /** The maximum number of requests that one call makes for the messages of a chat. */
+  /// The maximum number of requests that one call makes for the messages of a chat.
   private static final int MAX_STEPS = 44;
 
   final EncryptedClient client;
@@ -78,12 +76,12 @@ final class ChatReader {
     return view(blocking());
   }
 
-  /** Returns a view of the store, using shared settings that the caller has already read. */
+  /// Returns a view of the store, using shared settings that the caller has already read.
   StoreView view(Blocking blocking) {
     return new StoreView(storage, blocking, chat -> sync.facts(chat, blocking::hides), nowMs());
   }
 
-  /** Returns the current blocking filter, after applying any change of the shared settings. */
+  /// Returns the current blocking filter, after applying any change of the shared settings.
   synchronized Blocking blocking() {
     SharedSettings settings = storage.shared().read();
     Set<Address> users = allKeysOf(settings.blocked());
@@ -94,7 +92,7 @@ final class ChatReader {
     return lastRead;
   }
 
-  /** Returns all keys of the people who have or had some keys, but none of the user's own. */
+  /// Returns all keys of the people who have or had some keys, but none of the user's own.
   Set<Address> allKeysOf(Set<Address> keys) {
     Set<Address> all = new TreeSet<>();
     if (!keys.isEmpty()) {
@@ -121,11 +119,9 @@ final class ChatReader {
     }
   }
 
-  /**
-   * Runs best-effort requests that update the store, which stays readable if they fail.
-   *
-   * @return the failure, if any
-   */
+  /// Runs best-effort requests that update the store, which stays readable if they fail.
+  ///
+  /// @return the failure, if any
   static @Nullable RuntimeException tryToFetch(Runnable requests) {
     try {
       requests.run();
@@ -139,7 +135,7 @@ final class ChatReader {
     }
   }
 
-  /** Runs best-effort requests in a procedure of their own, and logs only unexpected failures. */
+  /// Runs best-effort requests in a procedure of their own, and logs only unexpected failures.
   Future<Void> inBackground(Runnable requests) {
     return client
         .plain()
@@ -154,16 +150,14 @@ final class ChatReader {
         .otherwiseEmpty();
   }
 
-  /**
-   * Publishes the user's first encryption key, and reads the roster to learn the successor keys of
-   * blocked users.
-   */
+  /// Publishes the user's first encryption key, and reads the roster to learn the successor keys of
+  /// blocked users.
   void prepare() {
     await(client.keys().status());
     await(client.keyChanges());
   }
 
-  /** See {@link ChatClient#messages}. */
+  /// See [ChatClient#messages].
   ReadResult<ChatPage> messages(Recipient with, MessageFilter filter) {
     requireLimit(filter.limit());
     History.Range range = History.Range.of(filter);
@@ -232,14 +226,12 @@ final class ChatReader {
         hasAllChanges);
   }
 
-  /**
-   * Syncs a chat from its newest message back to a position. Also closes the gap to the stored
-   * history, since the gap may contain the delete of a stored message.
-   *
-   * @param beginsWithPage whether the first request fetches a page instead of comparing digests
-   * @param limit an estimate of the number of messages needed
-   * @param needed computes the target position from the messages stored so far
-   */
+  /// Syncs a chat from its newest message back to a position. Also closes the gap to the stored
+  /// history, since the gap may contain the delete of a stored message.
+  ///
+  /// @param beginsWithPage whether the first request fetches a page instead of comparing digests
+  /// @param limit an estimate of the number of messages needed
+  /// @param needed computes the target position from the messages stored so far
   CatchUp catchUp(Recipient chat, boolean beginsWithPage, int limit, Supplier<Position> needed) {
     prepare();
     if (chat instanceof Recipient.Group) {
@@ -272,7 +264,7 @@ final class ChatReader {
     return pass;
   }
 
-  /** See {@link ChatClient#message}. */
+  /// See [ChatClient#message].
   Optional<ChatMessage> find(Recipient chat, Hash id) {
     Supplier<Position> needed =
         () ->
@@ -287,20 +279,16 @@ final class ChatReader {
     return found;
   }
 
-  /**
-   * Returns the latest locally known message that sets a dialog's disappearing-message timer. It
-   * may have expired on the nodes.
-   */
+  /// Returns the latest locally known message that sets a dialog's disappearing-message timer. It
+  /// may have expired on the nodes.
   Optional<Posted> knownTimer(Recipient.Peer dialog) {
     List<Posted> all = new ArrayList<>(storage.history().timers(dialog.chat(self)));
     storage.shared().read().timer(dialog.address()).ifPresent(all::add);
     return ChatTimer.latest(all, nowMs());
   }
 
-  /**
-   * Erases messages whose timer has run out. Best-effort: a full disk or an unreachable node must
-   * not prevent reading.
-   */
+  /// Erases messages whose timer has run out. Best-effort: a full disk or an unreachable node must
+  /// not prevent reading.
   void eraseExpired() {
     tryToFetch(this::confirmTimeIfDue);
     eraseConfirmed();
@@ -313,10 +301,8 @@ final class ChatReader {
             .eraseExpired(self, chat -> sync.facts(chat, _ -> false), confirmedNowMs()));
   }
 
-  /**
-   * Erases expired messages, and those whose takedown has become final. Failures are retried on the
-   * next run.
-   */
+  /// Erases expired messages, and those whose takedown has become final. Failures are retried on
+  /// the next run.
   void eraseDue() {
     tryToFetch(sync::schedulePurgedTexts);
     eraseExpired();

@@ -9,7 +9,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** Adapts a {@link ChatFeed} to an event stream, and runs it off the event loop since it blocks. */
+/// Adapts a [ChatFeed] to an event stream, and runs it off the event loop since it blocks.
 final class ChatStream<T> implements EventMapper<T> {
 
   private final ChatClientImpl chat;
@@ -18,9 +18,7 @@ final class ChatStream<T> implements EventMapper<T> {
   private final BiFunction<LiveEvent, List<ChatEvent>, List<T>> select;
   private volatile Runnable wake = () -> {};
 
-  /**
-   * @param select computes the stream's items from a raw event and the chat events derived from it
-   */
+  /// @param select computes the stream's items from a raw event and the chat events derived from it
   ChatStream(
       ChatClientImpl chat,
       ChatCursor after,

@@ -59,19 +59,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The start of the client's send path, for texts and for changes such as edits and reactions.
- *
- * <p>It checks that the user may send the content, uploads attachments, and passes a draft to
- * {@link EncryptedClient}. The message is stored locally once a node has acknowledged it. A text
- * that must be signed again for a retry references its first attempt, so that readers deduplicate
- * it. Thread-safe; the methods block.
- */
+/// The start of the client's send path, for texts and for changes such as edits and reactions.
+///
+/// It checks that the user may send the content, uploads attachments, and passes a draft to
+/// [EncryptedClient]. The message is stored locally once a node has acknowledged it. A text that
+/// must be signed again for a retry references its first attempt, so that readers deduplicate it.
+/// Thread-safe; the methods block.
 final class ChatWriter {
 
   private static final int MAX_CHATS = 1_024;
 
-  /** How often one call may sign a text again after the node's response was lost. */
+  /// How often one call may sign a text again after the node's response was lost.
   private static final int MAX_ATTEMPTS = 8;
 
   final MentionHints hints;
@@ -83,29 +81,23 @@ final class ChatWriter {
   private final History history;
   private final Address self;
 
-  /** The {@link EncryptedClient#connection} during which a dialog was last searched for a timer. */
+  /// The [EncryptedClient#connection] during which a dialog was last searched for a timer.
   private final Map<Recipient, Long> timerChecked =
       Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
 
-  /**
-   * Tracks the signed attempts of a message that a node may have stored, so that readers can
-   * deduplicate retries.
-   */
+  /// Tracks the signed attempts of a message that a node may have stored, so that readers can
+  /// deduplicate retries.
   static class Attempts {
 
-    /**
-     * Bounds the attempts during a long outage. The oldest repeat is dropped, which the node has
-     * reported as missing before each later one.
-     */
+    /// Bounds the attempts during a long outage. The oldest repeat is dropped, which the node has
+    /// reported as missing before each later one.
     private static final int MAX_TRACKED = 64;
 
-    /** The attempts, oldest first. A repeat of a text references the first. */
+    /// The attempts, oldest first. A repeat of a text references the first.
     volatile List<Repeats.Attempt> all = List.of();
 
-    /**
-     * Returns the callback for the records of one more attempt. Each replaces the previous one,
-     * since a request is signed anew only if the node has refused it.
-     */
+    /// Returns the callback for the records of one more attempt. Each replaces the previous one,
+    /// since a request is signed anew only if the node has refused it.
     final Consumer<Message> next(Content content) {
       List<Repeats.Attempt> earlier = new ArrayList<>(all);
       if (earlier.size() == MAX_TRACKED) {
@@ -117,11 +109,9 @@ final class ChatWriter {
               Stream.concat(earlier.stream(), Stream.of(Repeats.Attempt.of(record))).toList());
     }
 
-    /**
-     * Called before each signed attempt is sent. Throwing aborts the send.
-     *
-     * @param content the content, including the ids and keys of its files
-     */
+    /// Called before each signed attempt is sent. Throwing aborts the send.
+    ///
+    /// @param content the content, including the ids and keys of its files
     void signed(Content content, List<Repeats.Attempt> attempts) {
       all = attempts;
     }
@@ -137,12 +127,10 @@ final class ChatWriter {
     this.self = client.plain().address();
   }
 
-  /**
-   * Sends a text, unless an earlier attempt has reached a node.
-   *
-   * @param text the original text, or the one that earlier attempts have signed
-   * @param how the attachments, the write concern, and whether to encrypt
-   */
+  /// Sends a text, unless an earlier attempt has reached a node.
+  ///
+  /// @param text the original text, or the one that earlier attempts have signed
+  /// @param how the attachments, the write concern, and whether to encrypt
   void resume(Recipient to, Content.Text text, Outgoing how, Attempts attempts) {
     if (attempts.all.isEmpty()) {
       sendWithFiles(to, text, how, attempts);
@@ -153,12 +141,10 @@ final class ChatWriter {
     }
   }
 
-  /**
-   * Returns the id of an earlier attempt that the device or the node has stored. A message must not
-   * be encrypted again unless there is none, since the chat may have new readers. Fails if the node
-   * does not respond, or becomes unreachable before the device has fetched the copy that it needs
-   * for re-upload.
-   */
+  /// Returns the id of an earlier attempt that the device or the node has stored. A message must
+  /// not be encrypted again unless there is none, since the chat may have new readers. Fails if the
+  /// node does not respond, or becomes unreachable before the device has fetched the copy that it
+  /// needs for re-upload.
   private Optional<Hash> findArrived(Recipient to, Attempts attempts) {
     List<Hash> ids = attempts.all.stream().map(attempt -> attempt.id(self)).toList();
     Optional<Hash> arrived = findStored(to, ids);
@@ -180,7 +166,7 @@ final class ChatWriter {
         .or(() -> reader.sync.storedAtNode(ids).stream().findFirst());
   }
 
-  /** Uploads the attachments of a text, and then sends the text. */
+  /// Uploads the attachments of a text, and then sends the text.
   Sent send(Recipient to, Outgoing message, Attempts attempts) {
     return sendWithFiles(to, message.content(), message, attempts);
   }
@@ -206,11 +192,9 @@ final class ChatWriter {
     return send(to, text, message, attempts);
   }
 
-  /**
-   * Sends a text whose attachments are already uploaded.
-   *
-   * @param how the write concern, and whether to encrypt
-   */
+  /// Sends a text whose attachments are already uploaded.
+  ///
+  /// @param how the write concern, and whether to encrypt
   Sent send(Recipient to, Content.Text text, Outgoing how, Attempts attempts) {
     Sent sent = deliver(to, text, how, attempts);
     hints.send(to, text, sent.receipt().key());
@@ -240,10 +224,8 @@ final class ChatWriter {
     }
   }
 
-  /**
-   * Returns the result of the attempt that has arrived, if any. Throws {@code lost} if that stays
-   * unknown, or if the device cannot fetch the attempt.
-   */
+  /// Returns the result of the attempt that has arrived, if any. Throws `lost` if that stays
+  /// unknown, or if the device cannot fetch the attempt.
   private Optional<Sent> confirm(Recipient to, Attempts attempts, UnconfirmedException lost) {
     Optional<Hash> arrived;
     try {
@@ -271,10 +253,8 @@ final class ChatWriter {
         List.of());
   }
 
-  /**
-   * Sends a text with a timer, and with the id of the user's previous one. A text that was written
-   * to disappear keeps its timer, even if the chat has none by now.
-   */
+  /// Sends a text with a timer, and with the id of the user's previous one. A text that was written
+  /// to disappear keeps its timer, even if the chat has none by now.
   private Sent attempt(Recipient to, Content.Text text, Outgoing how, Attempts attempts) {
     Repeats.Attempt first = attempts.all.isEmpty() ? null : attempts.all.getFirst();
     Duration known = knownTimer(to, text, how);
@@ -294,10 +274,8 @@ final class ChatWriter {
                     to, compose.apply(known), how.concern(), note.andThen(onSigned)));
   }
 
-  /**
-   * Refuses a text from a read-only member of a channel. Nodes would accept it, but no client would
-   * show it.
-   */
+  /// Refuses a text from a read-only member of a channel. Nodes would accept it, but no client
+  /// would show it.
   private void requireMayWrite(Recipient to) {
     if (to instanceof Recipient.Group group
         && isReadOnly(client.knownGroupState(group.chat()))
@@ -312,10 +290,8 @@ final class ChatWriter {
         && !state.requireGroup().mayWrite(state.membership(self).role());
   }
 
-  /**
-   * Returns the timer for a text; null if the timer must come from the group ops that the text is
-   * encrypted for.
-   */
+  /// Returns the timer for a text; null if the timer must come from the group ops that the text is
+  /// encrypted for.
   private @Nullable Duration knownTimer(Recipient to, Content.Text text, Outgoing how) {
     if (!text.timer().isZero()) {
       return text.timer();
@@ -323,9 +299,7 @@ final class ChatWriter {
     return to instanceof Recipient.Group && how.isEncrypted() ? null : currentTimer(to);
   }
 
-  /**
-   * @param first the first attempt, if the text is a repeat
-   */
+  /// @param first the first attempt, if the text is a repeat
   private Draft draft(Recipient to, Content.Text text, Repeats.@Nullable Attempt first) {
     Content.Previous previous =
         history
@@ -339,7 +313,7 @@ final class ChatWriter {
     return PaddedContent.excess(repeat) > 0 ? Repeats.naming(first, text.toDraft()) : repeat;
   }
 
-  /** Runs a send request, and stores the last signed attempt locally. */
+  /// Runs a send request, and stores the last signed attempt locally.
   private Sent post(Recipient to, Function<Consumer<Message>, Future<Sent>> request) {
     AtomicReference<Message> signed = new AtomicReference<>();
     Sent sent = reader.sync.inGroup(to, () -> await(request.apply(signed::set)));
@@ -361,19 +335,17 @@ final class ChatWriter {
                     WriteConcern.COMMITTED, replacedTs, isTargetShared, check.andThen(onSigned))));
   }
 
-  /** Makes the peer of a dialog a contact, on all of the user's devices. */
+  /// Makes the peer of a dialog a contact, on all of the user's devices.
   private void accept(Recipient dialog) {
     long nowMs = reader.nowMs();
     reader.storage.shared().addAccepted(List.of(new DeviceMap.Accepted(dialog, 0, nowMs)), nowMs);
     await(devices.syncIfDue());
   }
 
-  /**
-   * Sends any content but a text, such as a reaction, an edit, a delete or a timer.
-   *
-   * @return null if an earlier attempt has arrived
-   * @throws RefusedException if other clients would ignore the change
-   */
+  /// Sends any content but a text, such as a reaction, an edit, a delete or a timer.
+  ///
+  /// @return null if an earlier attempt has arrived
+  /// @throws RefusedException if other clients would ignore the change
   @Nullable Sent change(Recipient chat, Content change, Attempts attempts) {
     Consumer<Message> check = attempts.next(change);
     if (change instanceof Content.Delete) {
@@ -415,7 +387,7 @@ final class ChatWriter {
     return target(chat, id, Actions::react, "you cannot vote on this message").vote(options);
   }
 
-  /** Finds the target of a delete, tolerating that an earlier attempt has already deleted it. */
+  /// Finds the target of a delete, tolerating that an earlier attempt has already deleted it.
   private ChatMessage deletable(Recipient chat, Hash id, Attempts attempts) {
     return target(
         chat,
@@ -424,7 +396,7 @@ final class ChatWriter {
         "you cannot delete this message");
   }
 
-  /** Finds the target of a change, and refuses an action that other clients would ignore. */
+  /// Finds the target of a change, and refuses an action that other clients would ignore.
   ChatMessage target(Recipient chat, Hash id, Predicate<Actions> isAllowed, String refusal) {
     ChatMessage message =
         reader
@@ -440,10 +412,8 @@ final class ChatWriter {
     return message;
   }
 
-  /**
-   * Deletes messages. Nodes erase the user's own texts, whereas an admin's delete of other users'
-   * texts is enforced by clients.
-   */
+  /// Deletes messages. Nodes erase the user's own texts, whereas an admin's delete of other users'
+  /// texts is enforced by clients.
   private @Nullable Sent delete(
       Recipient chat, List<ChatMessage> targets, Consumer<Message> check) {
     List<ChatMessage> own = targets.stream().filter(ChatMessage::own).toList();
@@ -469,10 +439,8 @@ final class ChatWriter {
     return sent;
   }
 
-  /**
-   * Nodes cannot check an admin's delete, and readers silently ignore one whose author has lost the
-   * role in the meantime.
-   */
+  /// Nodes cannot check an admin's delete, and readers silently ignore one whose author has lost
+  /// the role in the meantime.
   private void requireRole(Recipient chat, List<ChatMessage> deleted, long hlc) {
     ChatReader.tryToFetch(() -> await(client.readGroup(chat.chat(self))));
     ChatFacts facts = reader.sync.facts(chat, _ -> false);
@@ -485,7 +453,7 @@ final class ChatWriter {
     }
   }
 
-  /** Signs copies of the deletes of other users' texts. See {@link PurgedDeletes}. */
+  /// Signs copies of the deletes of other users' texts. See [PurgedDeletes].
   void copyDeletes(Recipient group, List<FullMessage> texts) {
     List<Hash> ids = texts.stream().flatMap(text -> text.ids().stream()).distinct().toList();
     postDeletes(group, ids, true, _ -> {});
@@ -531,17 +499,15 @@ final class ChatWriter {
     return sent;
   }
 
-  /** Fetches the disappearing-message timer of a chat from the node. */
+  /// Fetches the disappearing-message timer of a chat from the node.
   Duration timer(Recipient chat) {
     return chat instanceof Recipient.Peer dialog
         ? durationOf(findTimer(dialog))
         : await(client.groupTimer(chat.chat(self)));
   }
 
-  /**
-   * Like {@link #timer}, but searches a dialog only once per connection, since the event stream
-   * delivers later changes.
-   */
+  /// Like [#timer], but searches a dialog only once per connection, since the event stream delivers
+  /// later changes.
   private Duration currentTimer(Recipient chat) {
     long connection = client.connection();
     if (chat instanceof Recipient.Peer dialog
@@ -554,7 +520,7 @@ final class ChatWriter {
     return timer;
   }
 
-  /** Syncs a dialog back to its newest timer message, or to the already stored history. */
+  /// Syncs a dialog back to its newest timer message, or to the already stored history.
   private Optional<Posted> findTimer(Recipient.Peer dialog) {
     StoredChat known = reader.storage.chats().get(dialog);
     Position searched = known.hasBeginning ? new Position(known.completeTo, 0) : Position.START;

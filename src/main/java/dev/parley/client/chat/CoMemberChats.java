@@ -21,16 +21,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Distinguishes the chats of co-members from those of strangers; see {@link
- * ChatClientImpl#fromCoMembers}. The methods block.
- */
+/// Distinguishes the chats of co-members from those of strangers; see
+/// [ChatClientImpl#fromCoMembers]. The methods block.
 record CoMemberChats(EncryptedClient client) {
 
-  /** The number of latest accepted chats whose groups are searched. */
+  /// The number of latest accepted chats whose groups are searched.
   private static final int MAX_CHATS = 500;
 
-  /** Whether the user sees a chat among the accepted ones, and not as a request. */
+  /// Whether the user sees a chat among the accepted ones, and not as a request.
   boolean isAccepted(Recipient chat, Blocking blocking) {
     if (blocking.hidesDialog(chat)) {
       return false;
@@ -65,17 +63,15 @@ record CoMemberChats(EncryptedClient client) {
     return Set.copyOf(starters.keySet());
   }
 
-  /**
-   * Whether a node of the network has added the user to a listed group. The op's claim to be listed
-   * is not enough, since anybody can sign it.
-   */
+  /// Whether a node of the network has added the user to a listed group. The op's claim to be
+  /// listed is not enough, since anybody can sign it.
   private boolean isListedBy(Address starter, Recipient chat) {
     return chat instanceof Recipient.Group group
         && ownGroup(group.chat()).filter(state -> state.requireGroup().isListed()).isPresent()
         && await(client.keyChanges()).wasNode(starter);
   }
 
-  /** The groups that the user has accepted and is in, without channels. */
+  /// The groups that the user has accepted and is in, without channels.
   private List<GroupState> acceptedGroups() {
     return await(client.plain().conversations(InboxFilter.ACCEPTED, MAX_CHATS, null))
         .conversations()
@@ -86,7 +82,7 @@ record CoMemberChats(EncryptedClient client) {
         .toList();
   }
 
-  /** The peer of a dialog, or who added the user to a group; empty if that is not known. */
+  /// The peer of a dialog, or who added the user to a group; empty if that is not known.
   private Optional<Address> starter(Recipient chat) {
     return switch (chat) {
       case Recipient.Peer(var peer) -> Optional.of(peer);
@@ -94,9 +90,7 @@ record CoMemberChats(EncryptedClient client) {
     };
   }
 
-  /**
-   * Returns who added the user to a group. For a join by invite link, that is the link's creator.
-   */
+  /// Returns who added the user to a group. For a join by invite link, that is the link's creator.
   private @Nullable Address inviterIn(GroupState state) {
     Address signer = state.membership(self()).inviter();
     return state.limited().values().stream()
@@ -106,7 +100,7 @@ record CoMemberChats(EncryptedClient client) {
         .orElse(signer);
   }
 
-  /** Returns the state of a group; empty if the user is not a member or its ops cannot be read. */
+  /// Returns the state of a group; empty if the user is not a member or its ops cannot be read.
   private Optional<GroupState> ownGroup(Hash chat) {
     return Optional.ofNullable(await(client.groupState(chat).otherwiseEmpty()))
         .filter(state -> state.membership(self()).isMember());

@@ -13,10 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Continues dialogs across a change of a user's signing key. To a node, the dialog with the new key
- * is a different chat. This class merges both into one conversation with one list of messages.
- */
+/// Continues dialogs across a change of a user's signing key. To a node, the dialog with the new
+/// key is a different chat. This class merges both into one conversation with one list of messages.
 final class ContinuedDialogs {
 
   private final EncryptedClient client;
@@ -27,7 +25,7 @@ final class ContinuedDialogs {
     this.map = map;
   }
 
-  /** Accepts every key change in the chain from an old key to its successor. Blocks. */
+  /// Accepts every key change in the chain from an old key to its successor. Blocks.
   void add(NewKey change, KeyChanges changes) {
     for (Address old = change.old(); !old.equals(change.key()); ) {
       Address next = changes.nextKey(old).orElseThrow();
@@ -36,12 +34,12 @@ final class ContinuedDialogs {
     }
   }
 
-  /** Whether the user has accepted this new key. Blocks. */
+  /// Whether the user has accepted this new key. Blocks.
   boolean contains(NewKey change) {
     return keysOf(change.key(), accepted()).contains(change.old());
   }
 
-  /** Maps old keys to the successors that the user has accepted and the roster confirms. Blocks. */
+  /// Maps old keys to the successors that the user has accepted and the roster confirms. Blocks.
   Map<Address, Address> accepted() {
     Map<Address, Address> all = map.read().newKeys();
     all.entrySet()
@@ -50,7 +48,7 @@ final class ContinuedDialogs {
     return all;
   }
 
-  /** The peer's key, and then the earlier ones, latest first. */
+  /// The peer's key, and then the earlier ones, latest first.
   private static List<Address> keysOf(Address peer, Map<Address, Address> accepted) {
     List<Address> keys = new ArrayList<>(List.of(peer));
     for (int i = 0; i < keys.size(); i++) {
@@ -63,7 +61,7 @@ final class ContinuedDialogs {
     return keys;
   }
 
-  /** A chat, and then the dialogs with the earlier keys of its peer, the latest first. Blocks. */
+  /// A chat, and then the dialogs with the earlier keys of its peer, the latest first. Blocks.
   List<Recipient> partsOf(Recipient chat) {
     if (!(chat instanceof Recipient.Peer peer)
         || !map.read().newKeys().containsValue(peer.address())) {
@@ -74,12 +72,10 @@ final class ContinuedDialogs {
     return keysOf(peer.address(), accepted()).stream().<Recipient>map(Recipient.Peer::new).toList();
   }
 
-  /**
-   * Merges the pages of a continued dialog. Read positions come from the first part, the dialog
-   * with the current key.
-   *
-   * @param hasMoreParts whether the page was full before all parts were read
-   */
+  /// Merges the pages of a continued dialog. Read positions come from the first part, the dialog
+  /// with the current key.
+  ///
+  /// @param hasMoreParts whether the page was full before all parts were read
   static ReadResult<ChatPage> join(List<ReadResult<ChatPage>> parts, boolean hasMoreParts) {
     List<ChatPage> pages = parts.stream().map(ReadResult::page).toList();
     List<ChatMessage> all = pages.stream().flatMap(page -> page.all().stream()).toList();

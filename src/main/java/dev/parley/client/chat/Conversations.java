@@ -30,24 +30,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lists the user's conversations from the local store, after merging the node's list into it. The
- * methods block.
- */
+/// Lists the user's conversations from the local store, after merging the node's list into it. The
+/// methods block.
 final class Conversations {
 
   static final int MAX_CHATS = 10_000;
 
-  /**
-   * Limits the message requests fetched for the first page, since strangers can create any number.
-   */
+  /// Limits the message requests fetched for the first page, since strangers can create any number.
   private static final int LATEST_REQUESTS = 500;
 
   private final ChatReader reader;
   private final ChatStorageImpl storage;
   private final Address self;
 
-  /** A chat with its sort key in the conversation list. */
+  /// A chat with its sort key in the conversation list.
   private record Positioned(StoredChat chat, Position position) {}
 
   Conversations(ChatReader reader) {
@@ -56,7 +52,7 @@ final class Conversations {
     this.self = reader.client.plain().address();
   }
 
-  /** See {@link ChatClient#conversations}. */
+  /// See [ChatClient#conversations].
   ReadResult<ConversationPage> list(InboxFilter only, int limit, @Nullable String after) {
     Position before = after == null ? Position.END : Position.before(after);
     Listing listing = reader.sync.listing();
@@ -66,9 +62,7 @@ final class Conversations {
     return page(listing, all, limit, failure);
   }
 
-  /**
-   * @param failure why the node's list could not be fetched
-   */
+  /// @param failure why the node's list could not be fetched
   private ReadResult<ConversationPage> page(
       Listing listing, List<Positioned> all, int limit, @Nullable RuntimeException failure) {
     if (failure != null && storage.chats().all().isEmpty()) {
@@ -106,9 +100,8 @@ final class Conversations {
     }
   }
 
-  /**
-   * Returns the stored chats, plus contacts whose messages the node has deleted, most recent first.
-   */
+  /// Returns the stored chats, plus contacts whose messages the node has deleted, most recent
+  /// first.
   private List<Positioned> sorted(InboxFilter only) {
     StoreView view = reader.view();
     SharedSettings settings = view.blocking.settings();
@@ -135,10 +128,8 @@ final class Conversations {
         .toList();
   }
 
-  /**
-   * Returns the HLC timestamp by which a chat is sorted. Messages known to be edits, reactions or
-   * other changes do not move it up.
-   */
+  /// Returns the HLC timestamp by which a chat is sorted. Messages known to be edits, reactions or
+  /// other changes do not move it up.
   private static long sortHlcOf(StoredChat chat, Map<Address, Instant> contacts) {
     long hlc =
         chat.activity > 0 && chat.previewedHlc == chat.listedHlc
@@ -151,20 +142,16 @@ final class Conversations {
         : hlc;
   }
 
-  /**
-   * Returns the activity time of a conversation. A group without messages uses the time of the
-   * user's join.
-   */
+  /// Returns the activity time of a conversation. A group without messages uses the time of the
+  /// user's join.
   private long timeOf(Conversation row) {
     GroupState group =
         row.lastHlc() == 0 && row.peer() == null ? reader.client.knownGroupState(row.chat()) : null;
     return group == null ? row.lastHlc() : group.membership(self).since();
   }
 
-  /**
-   * Fetches the data for one row of the list. Returns only failures that affect all chats, so that
-   * one unreadable chat does not hide the others.
-   */
+  /// Fetches the data for one row of the list. Returns only failures that affect all chats, so that
+  /// one unreadable chat does not hide the others.
   private @Nullable RuntimeException fetchRow(Listing listing, Recipient chat, Blocking blocking) {
     RuntimeException failure =
         ChatReader.tryToFetch(() -> {
@@ -185,10 +172,8 @@ final class Conversations {
     return Backfill.isGeneral(failure) ? failure : null;
   }
 
-  /**
-   * Builds the list row of a chat; empty if it is blocked or deleted, or the user is no longer a
-   * member.
-   */
+  /// Builds the list row of a chat; empty if it is blocked or deleted, or the user is no longer a
+  /// member.
   private Optional<Conversation> row(Positioned positioned, StoreView view) {
     SharedSettings settings = view.blocking.settings();
     Recipient with = positioned.chat.recipient;
@@ -217,10 +202,8 @@ final class Conversations {
             : row);
   }
 
-  /**
-   * Syncs the accepted chats to the user's other devices, since nodes do not keep that state
-   * permanently.
-   */
+  /// Syncs the accepted chats to the user's other devices, since nodes do not keep that state
+  /// permanently.
   private void noteAccepted(List<Conversation> rows) {
     StoreView view = reader.view();
     List<DeviceMap.Accepted> accepted = new ArrayList<>();

@@ -9,31 +9,29 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The state of a group or channel, computed from its verified ops. */
+/// The state of a group or channel, computed from its verified ops.
 @Preview
 public interface GroupDetails {
 
   ChatKind kind();
 
-  /** Returns the current title, not escaped, even if a blocked user has set it. */
+  /// Returns the current title, not escaped, even if a blocked user has set it.
   String title();
 
   Map<Address, Role> members();
 
-  /** Returns the HLC timestamp at which the user's current membership began, 0 for a non-member. */
+  /// Returns the HLC timestamp at which the user's current membership began, 0 for a non-member.
   long joined();
 
-  /** Returns the time after which new messages disappear; zero for never. */
+  /// Returns the time after which new messages disappear; zero for never.
   Duration timer();
 
-  /** Returns whether new members see earlier messages. */
+  /// Returns whether new members see earlier messages.
   boolean hasHistory();
 
-  /** Returns the description, not escaped; empty if there is none. */
+  /// Returns the description, not escaped; empty if there is none.
   String description();
 
-  /**
-   * Returns the ids of the pinned messages, the newest pin first; see {@link ChatClient#pinned}.
-   */
+  /// Returns the ids of the pinned messages, the newest pin first; see [ChatClient#pinned].
   List<Hash> pins();
 }

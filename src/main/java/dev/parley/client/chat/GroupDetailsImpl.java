@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Implements {@link GroupDetails}. */
+/// Implements [GroupDetails].
 record GroupDetailsImpl(
     ChatKind kind,
     String title,

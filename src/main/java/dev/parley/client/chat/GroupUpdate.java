@@ -18,29 +18,28 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An effective change to a group's members, title, picture, description, pins or settings. Creating
- * and revoking invite links is not reported.
- *
- * @param op the signed op that made the change
- * @param actor the op's author; for a join, the link's creator, or in a listed group the new member
- */
+/// An effective change to a group's members, title, picture, description, pins or settings.
+/// Creating and revoking invite links is not reported.
+///
+/// @param op the signed op that made the change
+/// @param actor the op's author; for a join, the link's creator, or in a listed group the new
+///   member
 public record GroupUpdate(Action action, MemberOp op, Address actor) {
 
   public enum Action {
     CREATED,
     ADDED,
-    /** The op's target has joined by an invite link, or has joined a listed group. */
+    /// The op's target has joined by an invite link, or has joined a listed group.
     JOINED,
     MADE_ADMIN,
     MADE_MEMBER,
     REMOVED,
-    /** The node of a listed group has removed the op's target. */
+    /// The node of a listed group has removed the op's target.
     REMOVED_BY_NODE,
     LEFT,
-    /** The op has the new timer for disappearing messages. */
+    /// The op has the new timer for disappearing messages.
     TIMER_SET,
-    /** New members see the messages that were written while history was on. */
+    /// New members see the messages that were written while history was on.
     HISTORY_ON,
     HISTORY_OFF,
     PICTURE_SET,
@@ -50,15 +49,13 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     PINS_CHANGED
   }
 
-  /**
-   * Derives the update from an op; empty if the op has no effect, for example because it is
-   * unauthorized.
-   *
-   * @param state the group's state, without the node of a listed group
-   * @param ops all ops of the group
-   * @param isNewReader whether the device has observed that the op's target was not a reader
-   *     before, which overrides the timestamps
-   */
+  /// Derives the update from an op; empty if the op has no effect, for example because it is
+  /// unauthorized.
+  ///
+  /// @param state the group's state, without the node of a listed group
+  /// @param ops all ops of the group
+  /// @param isNewReader whether the device has observed that the op's target was not a reader
+  ///   before, which overrides the timestamps
   static Optional<GroupUpdate> of(
       MemberOp op, GroupState state, List<MemberOp> ops, boolean isNewReader) {
     boolean tookEffect = state.authorized().contains(op.key()) || state.leaves().contains(op.key());
@@ -86,10 +83,8 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     return Optional.ofNullable(action).map(it -> new GroupUpdate(it, op, op.author()));
   }
 
-  /**
-   * Reports a join by link or an op of the node, if it admits a new member. The node's maintenance
-   * ops are not reported, but all members must see whom it admits.
-   */
+  /// Reports a join by link or an op of the node, if it admits a new member. The node's maintenance
+  /// ops are not reported, but all members must see whom it admits.
   private static Optional<GroupUpdate> joined(
       MemberOp op, GroupState state, @Nullable Role before) {
     boolean admits =
@@ -105,7 +100,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
         : Optional.empty();
   }
 
-  /** Classifies a configure op. One that only references other ops has no action. */
+  /// Classifies a configure op. One that only references other ops has no action.
   private static @Nullable Action configured(MemberOp op) {
     if (GroupInfo.descriptionIn(op).isPresent()) {
       return Action.DESCRIBED;
@@ -113,10 +108,8 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     return GroupInfo.pinsIn(op).isPresent() ? Action.PINS_CHANGED : null;
   }
 
-  /**
-   * Classifies a title op, which may repeat the old title just to set the timer, history or
-   * picture.
-   */
+  /// Classifies a title op, which may repeat the old title just to set the timer, history or
+  /// picture.
   private static Action retitled(MemberOp op, GroupState state, List<MemberOp> ops) {
     if (op.terms().has(Term.TIMER)) {
       return Action.TIMER_SET;
@@ -136,7 +129,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
         .orElse(Action.RENAMED);
   }
 
-  /** Classifies an add. Two admins may add the same person at once, which demotes nobody. */
+  /// Classifies an add. Two admins may add the same person at once, which demotes nobody.
   private static @Nullable Action added(MemberOp op, @Nullable Role before, GroupState state) {
     if (before == null) {
       return Action.ADDED;
@@ -150,16 +143,14 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     return demotes ? Action.MADE_MEMBER : null;
   }
 
-  /** The users whose names {@link #describe} needs. */
+  /// The users whose names [#describe] needs.
   public List<Address> users() {
     return op.type() == OpType.SET_TITLE ? List.of(actor) : List.of(actor, op.target());
   }
 
-  /**
-   * Describes the update in an English sentence. Titles are not escaped.
-   *
-   * @param name returns "You" or "you" for the user
-   */
+  /// Describes the update in an English sentence. Titles are not escaped.
+  ///
+  /// @param name returns "You" or "you" for the user
   public String describe(Function<Address, String> name) {
     String who = name.apply(actor);
     return switch (action) {

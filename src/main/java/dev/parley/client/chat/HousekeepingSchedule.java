@@ -25,10 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs the {@link Housekeeping} of the user's chats once an hour. The time of the last round is
- * stored, so that short-lived programs take part. Thread-safe.
- */
+/// Runs the [Housekeeping] of the user's chats once an hour. The time of the last round is stored,
+/// so that short-lived programs take part. Thread-safe.
 final class HousekeepingSchedule {
 
   private static final long PERIOD_MS = Hlc.HOUR_MS;
@@ -38,7 +36,7 @@ final class HousekeepingSchedule {
   private final EncryptedClient client;
   private final long createdMs;
 
-  /** Caches the stored time, so that events cause no disk access. */
+  /// Caches the stored time, so that events cause no disk access.
   private volatile long lastRoundMs;
 
   HousekeepingSchedule(ChatReader reader) {
@@ -47,7 +45,7 @@ final class HousekeepingSchedule {
     createdMs = reader.nowMs();
   }
 
-  /** Runs housekeeping if it is due. The future never fails, since the next round retries. */
+  /// Runs housekeeping if it is due. The future never fails, since the next round retries.
   Future<Void> runIfDue() {
     long nowMs = reader.nowMs();
     if (!isDue(lastRoundMs, nowMs)) {
@@ -57,9 +55,7 @@ final class HousekeepingSchedule {
     return client.plain().procedures().start(() -> runRound(nowMs)).otherwiseEmpty();
   }
 
-  /**
-   * Whether a housekeeping round is due: the clock has moved by a period, forwards or backwards.
-   */
+  /// Whether a housekeeping round is due: the clock has moved by a period, forwards or backwards.
   private static boolean isDue(long lastMs, long nowMs) {
     return Math.abs(nowMs - lastMs) >= PERIOD_MS;
   }
@@ -86,10 +82,8 @@ final class HousekeepingSchedule {
     stored.update(_ -> encode(nowMs));
   }
 
-  /**
-   * Returns the chats that need housekeeping: the roster and the accepted groups. The node cannot
-   * hide a locally known group from this list.
-   */
+  /// Returns the chats that need housekeeping: the roster and the accepted groups. The node cannot
+  /// hide a locally known group from this list.
   private Set<Hash> chats() {
     Set<Hash> chats = new LinkedHashSet<>();
     await(client.keyChanges().otherwiseEmpty());
@@ -113,11 +107,9 @@ final class HousekeepingSchedule {
     return new ByteWriter().u64(timeMs).toBytes();
   }
 
-  /**
-   * Runs a chat's housekeeping. Returns whether it was due and has succeeded.
-   *
-   * @param reuploads whether to re-upload first what the node has lost, which covers all chats
-   */
+  /// Runs a chat's housekeeping. Returns whether it was due and has succeeded.
+  ///
+  /// @param reuploads whether to re-upload first what the node has lost, which covers all chats
   private boolean run(Hash chat, boolean reuploads) {
     try {
       Housekeeping housekeeping =

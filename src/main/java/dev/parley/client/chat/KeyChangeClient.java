@@ -30,10 +30,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Lists and accepts the new keys of other people in a private network. Key changes are derived from
- * signed ops, so a node cannot forge one. Thread-safe.
- */
+/// Lists and accepts the new keys of other people in a private network. Key changes are derived
+/// from signed ops, so a node cannot forge one. Thread-safe.
 public final class KeyChangeClient {
   private final ChatClientImpl chat;
   private final ParleyClientImpl client;
@@ -45,7 +43,7 @@ public final class KeyChangeClient {
     this.procedures = client.procedures();
   }
 
-  /** The other people of the network who have a new key; none at a local or open node. */
+  /// The other people of the network who have a new key; none at a local or open node.
   public Future<List<NewKey>> list() {
     return procedures.call(() ->
         await(chat.encrypted().keyChanges()).all().stream()
@@ -53,18 +51,16 @@ public final class KeyChangeClient {
             .toList());
   }
 
-  /** Returns the key changes from {@link #list} that the user has not accepted yet. */
+  /// Returns the key changes from [#list] that the user has not accepted yet.
   public Future<List<NewKey>> unaccepted() {
     return procedures.call(
         () -> await(list()).stream().filter(one -> !chat.reader().dialogs.contains(one)).toList());
   }
 
-  /**
-   * Accepts a key change, so that the dialogs with the old and the new key appear as one
-   * conversation. Ask the user first, and show who has confirmed the change.
-   *
-   * @return fails with {@link RefusedException} if the change no longer matches the roster
-   */
+  /// Accepts a key change, so that the dialogs with the old and the new key appear as one
+  /// conversation. Ask the user first, and show who has confirmed the change.
+  ///
+  /// @return fails with [RefusedException] if the change no longer matches the roster
   public Future<Void> accept(NewKey change) {
     return procedures.run(() -> {
       KeyChanges changes = requireCurrent(change);
@@ -75,7 +71,7 @@ public final class KeyChangeClient {
     });
   }
 
-  /** Copies the old dialog's timer to the continued dialog, unless that has its own. */
+  /// Copies the old dialog's timer to the continued dialog, unless that has its own.
   private void keepTimer(Recipient dialog, Duration timer) {
     if (!timer.isZero() && await(chat.timer(dialog)).isZero()) {
       await(chat.setTimer(dialog, timer));
@@ -90,7 +86,7 @@ public final class KeyChangeClient {
     return changes;
   }
 
-  /** The groups and channels in which the user can {@link #replaceInGroup} a new key. */
+  /// The groups and channels in which the user can [#replaceInGroup] a new key.
   public Future<List<Hash>> groupsToUpdate(NewKey change) {
     return procedures.call(() -> {
       KeyChanges changes = await(chat.encrypted().keyChanges());
@@ -113,7 +109,7 @@ public final class KeyChangeClient {
     }
   }
 
-  /** The new keys that the user can {@link #replaceInGroup} in a group. */
+  /// The new keys that the user can [#replaceInGroup] in a group.
   public Future<List<NewKey>> offeredIn(Hash group) {
     return procedures.call(() ->
         await(list()).stream()
@@ -126,13 +122,11 @@ public final class KeyChangeClient {
             .toList());
   }
 
-  /**
-   * Replaces a member's old key with the new one, in a group where the user is an admin. Always ask
-   * the user first: a network admin can announce any key as somebody's successor, and could then
-   * read the group.
-   *
-   * @return fails with {@link RefusedException} if there is nothing that the user could change
-   */
+  /// Replaces a member's old key with the new one, in a group where the user is an admin. Always
+  /// ask the user first: a network admin can announce any key as somebody's successor, and could
+  /// then read the group.
+  ///
+  /// @return fails with [RefusedException] if there is nothing that the user could change
   public Future<Void> replaceInGroup(Hash group, NewKey change) {
     return procedures.run(() -> {
       KeyChanges changes = requireCurrent(change);
@@ -146,10 +140,8 @@ public final class KeyChangeClient {
     });
   }
 
-  /**
-   * Plans the ops that replace a key in a group; none if the user is not authorized, or if the
-   * group's node does it.
-   */
+  /// Plans the ops that replace a key in a group; none if the user is not authorized, or if the
+  /// group's node does it.
   private List<Change> plan(GroupState state, NewKey change, KeyChanges changes) {
     Grant power = state.membership(chat.address()).seniorGrant();
     if (power == null || state.requireGroup().isListed()) {

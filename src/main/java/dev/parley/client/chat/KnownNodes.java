@@ -19,15 +19,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/**
- * Discovers and persists the network's other nodes, so that the client can fail over even if its
- * own node is down at startup. A key may be used in several networks, so there is one list for each
- * configured node. The tokens of the latest writes are persisted too, which gives the next CLI
- * command read-your-writes consistency at any node.
- */
+/// Discovers and persists the network's other nodes, so that the client can fail over even if its
+/// own node is down at startup. A key may be used in several networks, so there is one list for
+/// each configured node. The tokens of the latest writes are persisted too, which gives the next
+/// CLI command read-your-writes consistency at any node.
 final class KnownNodes {
 
-  /** The maximum number of configured nodes for which a failover list is stored. */
+  /// The maximum number of configured nodes for which a failover list is stored.
   private static final int MAX_LISTS = 16;
 
   private static final long REFRESH_MS = Duration.ofHours(1).toMillis();
@@ -41,10 +39,10 @@ final class KnownNodes {
   private final String home;
   private final AtomicLong queriedMs = new AtomicLong();
 
-  /** The number of pending {@link #refresh} calls, which are coalesced into one request. */
+  /// The number of pending [#refresh] calls, which are coalesced into one request.
   private final AtomicInteger wanted = new AtomicInteger();
 
-  /** The write tokens that were last persisted. */
+  /// The write tokens that were last persisted.
   private volatile String savedTokens = "";
 
   private KnownNodes(ParleyClientImpl client, DeviceStore store) {
@@ -54,10 +52,8 @@ final class KnownNodes {
     this.home = nodes.given().getFirst().toString();
   }
 
-  /**
-   * Loads the stored failover nodes into a client. They are refreshed hourly while it is in use,
-   * and when its event stream reports a change.
-   */
+  /// Loads the stored failover nodes into a client. They are refreshed hourly while it is in use,
+  /// and when its event stream reports a change.
   static KnownNodes keep(ParleyClientImpl client, DeviceStore store) {
     KnownNodes known = new KnownNodes(client, store);
     Future<?> loaded = client.compute(known::load).onFailure(KnownNodes::log).otherwiseEmpty();
@@ -68,7 +64,7 @@ final class KnownNodes {
     return known;
   }
 
-  /** Stores the tokens of the latest writes, if there are new ones. Never fails. */
+  /// Stores the tokens of the latest writes, if there are new ones. Never fails.
   Future<?> saveWrites() {
     String tokens = client.requests().writeTokens();
     if (tokens.isEmpty() || tokens.equals(savedTokens)) {
@@ -108,10 +104,8 @@ final class KnownNodes {
     }
   }
 
-  /**
-   * Refreshes the node list. Requests are serialized, so that a stale response never overwrites a
-   * newer one.
-   */
+  /// Refreshes the node list. Requests are serialized, so that a stale response never overwrites a
+  /// newer one.
   private void refresh() {
     if (wanted.getAndIncrement() == 0) {
       ask();

@@ -23,14 +23,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/**
- * Sends the {@link MentionHint}s of a text, so that it passes the mute of those whom it mentions or
- * answers. They are sent in the background and best-effort, so that they neither hold up a text nor
- * make it fail. Thread-safe.
- */
+/// Sends the [MentionHint]s of a text, so that it passes the mute of those whom it mentions or
+/// answers. They are sent in the background and best-effort, so that they neither hold up a text
+/// nor make it fail. Thread-safe.
 final class MentionHints {
 
-  /** The number of texts whose hints can be under way. Further texts get none. */
+  /// The number of texts whose hints can be under way. Further texts get none.
   private static final int MAX_RUNNING = 32;
 
   private final ChatReader reader;
@@ -40,7 +38,7 @@ final class MentionHints {
     this.reader = reader;
   }
 
-  /** Starts to send the hints of a stored text. */
+  /// Starts to send the hints of a stored text.
   void send(Recipient chat, Content.Text text, Hash id) {
     boolean addressesSomebody = !text.markup().mentions().isEmpty() || text.replyTo() != null;
     if (chat instanceof Recipient.Group && addressesSomebody && running.size() < MAX_RUNNING) {
@@ -52,7 +50,7 @@ final class MentionHints {
     }
   }
 
-  /** Completes when the hints that are under way have been sent, or have failed. */
+  /// Completes when the hints that are under way have been sent, or have failed.
   Future<?> flush() {
     return Future.join(List.copyOf(running));
   }

@@ -23,11 +23,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the messages whose events a stream has missed, and keeps the stream's cursor. After a
- * {@link LiveEvent.Resync} it compares all chats in the background, and then wakes the stream. The
- * methods block.
- */
+/// Finds the messages whose events a stream has missed, and keeps the stream's cursor. After a
+/// [LiveEvent.Resync] it compares all chats in the background, and then wakes the stream. The
+/// methods block.
 final class MissedMessages {
 
   private static final Backoff BACKOFF = new Backoff(2_000, 600_000);
@@ -38,54 +36,48 @@ final class MissedMessages {
   private final Runnable wake;
   private final long createdMs;
 
-  /** The cursor after the last event. */
+  /// The cursor after the last event.
   private ChatCursor cursor;
 
-  /**
-   * The cursor that events carry while the stream {@link #isBehind}, so that a restart repeats the
-   * resync.
-   */
+  /// The cursor that events carry while the stream [#isBehind], so that a restart repeats the
+  /// resync.
   private ChatCursor held;
 
   private boolean hasBegun;
 
-  /** Messages written before this time are not emitted; 0 if it is not known yet. */
+  /// Messages written before this time are not emitted; 0 if it is not known yet.
   private long sinceMs;
 
-  /** The {@link ChatCursor#pendingMs} when the stream fell behind. */
+  /// The [ChatCursor#pendingMs] when the stream fell behind.
   private long pendingMs;
 
-  /** The {@link History#lastArrival} when the stream last had all events. */
+  /// The [History#lastArrival] when the stream last had all events.
   private long arrival;
 
-  /** The {@link History#lastArrival} when the stream began. */
+  /// The [History#lastArrival] when the stream began.
   private long firstArrival;
 
-  /**
-   * Whether the stream is replaying events after its initial cursor, which the application may not
-   * have handled.
-   */
+  /// Whether the stream is replaying events after its initial cursor, which the application may not
+  /// have handled.
   private boolean isReplaying;
 
-  /** Counts the resyncs, and those after which the device has caught up. */
+  /// Counts the resyncs, and those after which the device has caught up.
   private final AtomicInteger resyncs = new AtomicInteger();
 
   private final AtomicInteger caughtUp = new AtomicInteger();
   private int started;
   private int taken;
 
-  /** The position at which the next {@link #take} resumes, while messages remain. */
+  /// The position at which the next [#take] resumes, while messages remain.
   private @Nullable Position next;
 
-  /** Whether a run in the background has stored messages since the last {@link #take}. */
+  /// Whether a run in the background has stored messages since the last [#take].
   private final AtomicBoolean hasFetched = new AtomicBoolean();
 
-  /** Why a run in the background has given up, until the stream has reported that. */
+  /// Why a run in the background has given up, until the stream has reported that.
   private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-  /**
-   * @param after the cursor at which the stream begins
-   */
+  /// @param after the cursor at which the stream begins
   MissedMessages(ChatReader reader, ChatCursor after, Runnable wake) {
     this.reader = reader;
     this.plain = reader.client.plain();
@@ -96,11 +88,9 @@ final class MissedMessages {
     this.createdMs = reader.nowMs();
   }
 
-  /**
-   * Notes an event before it is stored.
-   *
-   * @throws RefusedException if it is a resync, and nothing tells where to begin
-   */
+  /// Notes an event before it is stored.
+  ///
+  /// @throws RefusedException if it is a resync, and nothing tells where to begin
   void note(LiveEvent event) {
     if (!hasBegun) {
       begin();
@@ -148,21 +138,19 @@ final class MissedMessages {
     resyncs.incrementAndGet();
   }
 
-  /** Whether a resync has messages left to fetch or to emit. */
+  /// Whether a resync has messages left to fetch or to emit.
   boolean isBehind() {
     return taken < resyncs.get() || next != null;
   }
 
-  /** Moves the cursor past an event, and returns the cursor for the chat events that it causes. */
+  /// Moves the cursor past an event, and returns the cursor for the chat events that it causes.
   @Nullable String advance(LiveEvent event) {
     cursor = cursor.after(event, reader.nowMs());
     return (isBehind() ? held : cursor).encode();
   }
 
-  /**
-   * Whether an earlier run has already received a message that is now merely re-uploaded to a
-   * restored node.
-   */
+  /// Whether an earlier run has already received a message that is now merely re-uploaded to a
+  /// restored node.
   boolean isOld(Message message) {
     return !isReplaying
         && message.ts() < createdMs
@@ -192,19 +180,15 @@ final class MissedMessages {
         });
   }
 
-  /**
-   * Fetches missed messages after a re-upload, since the restored ops may make more of them
-   * visible.
-   */
+  /// Fetches missed messages after a re-upload, since the restored ops may make more of them
+  /// visible.
   private void fetch(int resync, long fromMs) {
     ChatReader.tryToFetch(reader.sync::reupload);
     new Backfill(reader, ChatReader.MAX_PAGE, () -> resync == resyncs.get()).fetchSince(fromMs);
   }
 
-  /**
-   * Returns the next batch of messages stored during a gap in the stream. Some may already have
-   * been emitted.
-   */
+  /// Returns the next batch of messages stored during a gap in the stream. Some may already have
+  /// been emitted.
   List<StoredMessage> take() {
     if (next == null && hasFetched.getAndSet(false)) {
       taken = caughtUp.get();
@@ -221,7 +205,7 @@ final class MissedMessages {
     return some;
   }
 
-  /** Returns, only once, the failure that has kept a resync from fetching some messages. */
+  /// Returns, only once, the failure that has kept a resync from fetching some messages.
   Optional<Throwable> takeFailure() {
     return Optional.ofNullable(failure.getAndSet(null));
   }

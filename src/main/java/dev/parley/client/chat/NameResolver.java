@@ -28,13 +28,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Finds the user or group that a name refers to. The methods block, and throw {@link
- * RefusedException} unless there is exactly one.
- *
- * <p>Anybody can take any name. Therefore message requests from strangers are not candidates, names
- * that look alike are ambiguous, and an address or a chat id is never treated as a name.
- */
+/// Finds the user or group that a name refers to. The methods block, and throw [RefusedException]
+/// unless there is exactly one.
+///
+/// Anybody can take any name. Therefore message requests from strangers are not candidates, names
+/// that look alike are ambiguous, and an address or a chat id is never treated as a name.
 public final class NameResolver {
 
   private static final Pattern ID = Pattern.compile("0x\\p{XDigit}{8,}|\\p{XDigit}{40,}");
@@ -48,7 +46,7 @@ public final class NameResolver {
     this.client = client;
   }
 
-  /** See {@link ChatClient#findChat}. */
+  /// See [ChatClient#findChat].
   public Recipient chat(String name) {
     if (name.equalsIgnoreCase(Names.NOTES)) {
       return new Recipient.Peer(client.address());
@@ -62,7 +60,7 @@ public final class NameResolver {
         });
   }
 
-  /** Finds one of the user's groups. */
+  /// Finds one of the user's groups.
   public Hash group(String title) {
     if (resolve(title, "group", () -> groupsAmong(chats())) instanceof Recipient.Group group) {
       return group.chat();
@@ -70,12 +68,12 @@ public final class NameResolver {
     throw new MalformedException(title + " is a person, not a group");
   }
 
-  /** Finds a contact, a member of one of the user's groups, or a person in the private network. */
+  /// Finds a contact, a member of one of the user's groups, or a person in the private network.
   public Address user(String name) {
     return user(name, () -> knownUsers(chats()));
   }
 
-  /** Finds a user among some candidates, which are not needed if the name is an address. */
+  /// Finds a user among some candidates, which are not needed if the name is an address.
   public Address user(String name, Supplier<Collection<Address>> candidates) {
     if (resolve(name, "person", () -> namesOf(candidates.get())) instanceof Recipient.Peer peer) {
       return peer.address();
@@ -115,7 +113,7 @@ public final class NameResolver {
     return matches.getFirst();
   }
 
-  /** Returns the user's conversations without the message requests of strangers. */
+  /// Returns the user's conversations without the message requests of strangers.
   private List<Conversation> chats() {
     Conversations lists = new Conversations(client.reader());
     List<Conversation> requests =
@@ -162,10 +160,8 @@ public final class NameResolver {
             .filter(user -> state.requireGroup().mayWrite(state.membership(user).role()));
   }
 
-  /**
-   * Looks up the names of users. Bypasses the cache while a node is reachable, since a missing name
-   * could hide an ambiguity.
-   */
+  /// Looks up the names of users. Bypasses the cache while a node is reachable, since a missing
+  /// name could hide an ambiguity.
   private Stream<Candidate> namesOf(Collection<Address> users) {
     Map<Address, String> cached = await(client.encrypted().names(users));
     Map<Address, String> names = await(client.network().names(users).recover(ifUnserved(cached)));
@@ -178,18 +174,14 @@ public final class NameResolver {
                 .map(label -> new Candidate(new Recipient.Peer(named.getKey()), label)));
   }
 
-  /**
-   * Returns the labels that match a user. A bot also matches with its "(bot)" suffix, so that
-   * nobody can impersonate it by that name.
-   */
+  /// Returns the labels that match a user. A bot also matches with its "(bot)" suffix, so that
+  /// nobody can impersonate it by that name.
   private static Stream<String> labels(String name, boolean isBot) {
     return isBot ? Stream.of(name, name + Names.BOT) : Stream.of(name);
   }
 
-  /**
-   * Recovers with a fallback, so that local data stays readable offline and after removal from the
-   * network.
-   */
+  /// Recovers with a fallback, so that local data stays readable offline and after removal from the
+  /// network.
   private static <T> Function<Throwable, Future<T>> ifUnserved(T fallback) {
     return failure ->
         Retries.isTemporary(failure) || ApiException.hasCode(failure, "not_invited")

@@ -24,18 +24,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Implements {@link Outbox}, and adds the methods that only Parley itself uses. */
+/// Implements [Outbox], and adds the methods that only Parley itself uses.
 public final class OutboxImpl implements Outbox {
 
-  /**
-   * The maximum number of concurrent uploads, and of other sends. It bounds the threads and the
-   * files in memory.
-   */
+  /// The maximum number of concurrent uploads, and of other sends. It bounds the threads and the
+  /// files in memory.
   private static final int MAX_CONCURRENT_SENDS = 2;
 
   private static final Backoff BACKOFF = new Backoff(250, 15_000);
 
-  /** The consecutive failures of a lane, and the cause of the last one. */
+  /// The consecutive failures of a lane, and the cause of the last one.
   private record Delay(int failures, Throwable cause) {}
 
   public record EntryImpl(Hash id, Recipient chat, Content content) implements Outbox.Entry {}
@@ -51,13 +49,11 @@ public final class OutboxImpl implements Outbox {
   private final Map<Lane, Delay> delays = new ConcurrentHashMap<>();
   private Promise<Void> idle = Promise.promise();
 
-  /**
-   * Creates an outbox whose entries are separate from those of the user's other programs. Nothing
-   * overtakes an upload in it, since later entries may refer to that upload.
-   *
-   * @param resolver returns the content to sign, which may refer to messages that were sent
-   *     meanwhile
-   */
+  /// Creates an outbox whose entries are separate from those of the user's other programs. Nothing
+  /// overtakes an upload in it, since later entries may refer to that upload.
+  ///
+  /// @param resolver returns the content to sign, which may refer to messages that were sent
+  ///   meanwhile
   public OutboxImpl(
       ChatClientImpl chat,
       Listener listener,
@@ -120,11 +116,9 @@ public final class OutboxImpl implements Outbox {
         .call(() -> enqueue(chat, content, List.of(), true, OutboxImpl::randomId));
   }
 
-  /**
-   * Queues an entry, and blocks until it is stored.
-   *
-   * @param newId is called in the transaction that stores the entry
-   */
+  /// Queues an entry, and blocks until it is stored.
+  ///
+  /// @param newId is called in the transaction that stores the entry
   public Entry enqueue(
       Recipient chat,
       Content content,
@@ -201,9 +195,7 @@ public final class OutboxImpl implements Outbox {
     }
   }
 
-  /**
-   * Sends the first entry of a lane, or moves it to the uploads. Returns false if there is none.
-   */
+  /// Sends the first entry of a lane, or moves it to the uploads. Returns false if there is none.
   private boolean processFirst(Lane lane) {
     Item item = store.first(lane);
     if (item == null) {
@@ -222,10 +214,7 @@ public final class OutboxImpl implements Outbox {
     advance(lane, hadEntry).ifPresent(Promise::complete);
   }
 
-  /**
-   * Schedules the next send attempts. Returns the promise of {@link #flush} once the outbox is
-   * idle.
-   */
+  /// Schedules the next send attempts. Returns the promise of [#flush] once the outbox is idle.
   private synchronized Optional<Promise<Void>> advance(Lane lane, AsyncResult<Boolean> hadEntry) {
     sending.remove(lane);
     if (hadEntry.succeeded()) {

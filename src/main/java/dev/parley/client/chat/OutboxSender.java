@@ -23,11 +23,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends the entries of an {@link Outbox} through {@link ChatWriter}, and classifies failures as
- * transient or permanent. Each signed attempt is journaled first, so that a retry after a crash is
- * idempotent. The methods block.
- */
+/// Sends the entries of an [Outbox] through [ChatWriter], and classifies failures as transient or
+/// permanent. Each signed attempt is journaled first, so that a retry after a crash is idempotent.
+/// The methods block.
 final class OutboxSender {
 
   private final ChatClientImpl client;
@@ -35,15 +33,15 @@ final class OutboxSender {
   private final Outbox.Listener listener;
   private final UnaryOperator<Content> resolver;
 
-  /** The files of the running attempts, by the id of their entry. */
+  /// The files of the running attempts, by the id of their entry.
   private final Map<Hash, List<FileUpload>> uploads = new ConcurrentHashMap<>();
 
-  /** Aborts an attempt whose entry was cancelled, or signed by another program. */
+  /// Aborts an attempt whose entry was cancelled, or signed by another program.
   private static final class StaleEntryException extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
 
-  /** Stores each attempt before a node gets it, so that a retry after a crash is idempotent. */
+  /// Stores each attempt before a node gets it, so that a retry after a crash is idempotent.
   private final class Journal extends ChatWriter.Attempts {
 
     private final Item item;
@@ -73,10 +71,8 @@ final class OutboxSender {
     this.resolver = resolver;
   }
 
-  /**
-   * Sets the chat's current timer on a queued text, so that it disappears even if somebody turns
-   * the timer off before it is sent.
-   */
+  /// Sets the chat's current timer on a queued text, so that it disappears even if somebody turns
+  /// the timer off before it is sent.
   Content withKnownTimer(Recipient chat, Content content) {
     if (!(content instanceof Content.Text text) || !text.timer().isZero()) {
       return content;
@@ -98,17 +94,15 @@ final class OutboxSender {
     return state == null ? Duration.ZERO : state.timer(client.encrypted().knownGroupOps(group));
   }
 
-  /**
-   * Lets later entries overtake a text with files. The text gets the chat's current timer first,
-   * since one of them may turn the timer off.
-   */
+  /// Lets later entries overtake a text with files. The text gets the chat's current timer first,
+  /// since one of them may turn the timer off.
   void moveToUploads(Item item) {
     Content.Text text = (Content.Text) item.entry().content();
     store.moveToUploads(
         item, text.timer().isZero() ? text.withTimer(knownTimer(item.chat())) : text);
   }
 
-  /** Tries to send the first entry of a lane. Throws if the attempt must be retried later. */
+  /// Tries to send the first entry of a lane. Throws if the attempt must be retried later.
   void sendFirst(Item item) {
     Hash messageId;
     try {
@@ -123,7 +117,7 @@ final class OutboxSender {
     store.remove(item);
   }
 
-  /** Sends an entry. Only a text returns its message id; a change does not. */
+  /// Sends an entry. Only a text returns its message id; a change does not.
   private @Nullable Hash send(Item item) {
     Outbox.Entry entry = item.entry();
     Journal journal = new Journal(item);
@@ -183,7 +177,7 @@ final class OutboxSender {
         || failure instanceof NoEncryptionException;
   }
 
-  /** See {@link Outbox#cancel}. */
+  /// See [Outbox#cancel].
   List<Outbox.Entry> cancel(Recipient chat) {
     List<Outbox.Entry> removed = store.removeUnsigned(chat);
     removed.forEach(entry -> uploads.getOrDefault(entry.id(), List.of()).forEach(client::cancel));

@@ -36,31 +36,27 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Stores the entries of an {@link Outbox}, as one FIFO queue for each chat. An entry with files can
- * move from the head of that queue to the chat's queue of uploads. The documents are:
- *
- * <ul>
- *   <li>{@code queues}: the sequence numbers and the size of each chat's entries
- *   <li>{@code CHAT/SEQUENCE}: an entry, and its attempts once it is signed
- *   <li>{@code CHAT/SEQUENCE/INDEX}: the content of a file that has no path
- * </ul>
- *
- * <p>Each change is one transaction, so neither a crash nor another process sees a part of it. The
- * methods block.
- */
+/// Stores the entries of an [Outbox], as one FIFO queue for each chat. An entry with files can move
+/// from the head of that queue to the chat's queue of uploads. The documents are:
+///
+/// - `queues`: the sequence numbers and the size of each chat's entries
+/// - `CHAT/SEQUENCE`: an entry, and its attempts once it is signed
+/// - `CHAT/SEQUENCE/INDEX`: the content of a file that has no path
+///
+/// Each change is one transaction, so neither a crash nor another process sees a part of it. The
+/// methods block.
 final class OutboxStore {
 
   private static final int MAX_ENTRIES = 2_000;
   private static final int MAX_BYTES = 100_000_000;
 
-  /** The placeholder path of an attachment whose content was copied into the storage. */
+  /// The placeholder path of an attachment whose content was copied into the storage.
   private static final String NO_PATH = "";
 
-  /** A minimal JSON codec, since Vert.x's default one initializes all of Jackson, which is slow. */
+  /// A minimal JSON codec, since Vert.x's default one initializes all of Jackson, which is slow.
   private static final JacksonCodec JSON = new JacksonCodec();
 
-  /** One of the two queues of a chat. Each is sent in order, and independently of the other. */
+  /// One of the two queues of a chat. Each is sent in order, and independently of the other.
   record Lane(Recipient chat, boolean isUploads) {
 
     static Lane main(Recipient chat) {
@@ -85,7 +81,7 @@ final class OutboxStore {
       return json.containsKey("digest");
     }
 
-    /** Returns the first attempt, which is in the entry's own fields, and then the later ones. */
+    /// Returns the first attempt, which is in the entry's own fields, and then the later ones.
     List<Repeats.Attempt> attempts() {
       List<JsonObject> later =
           json.containsKey("repeats") ? JsonFields.objects(json, "repeats") : List.of();
@@ -115,9 +111,7 @@ final class OutboxStore {
     }
   }
 
-  /**
-   * The sequence numbers of a chat's uploads, and those from {@code head} to before {@code tail}.
-   */
+  /// The sequence numbers of a chat's uploads, and those from `head` to before `tail`.
   private record Queue(List<Long> uploads, long head, long tail, long bytes) {
 
     static final Queue EMPTY = new Queue(List.of(), 0, 0, 0);
@@ -134,7 +128,7 @@ final class OutboxStore {
       return new Queue(uploads, head, tail + 1, bytes + last.bytes());
     }
 
-    /** Returns a copy without the first entry of one of the lanes. */
+    /// Returns a copy without the first entry of one of the lanes.
     Queue without(Item first) {
       long left = bytes - first.bytes();
       return first.sequence == head
@@ -174,10 +168,8 @@ final class OutboxStore {
     return entry;
   }
 
-  /**
-   * Throws unless the outbox has room for an entry. One chat may fill only half of the outbox, so
-   * that no chat can starve the others.
-   */
+  /// Throws unless the outbox has room for an entry. One chat may fill only half of the outbox, so
+  /// that no chat can starve the others.
   private void requireRoom(Recipient chat, long bytes) {
     Map<Recipient, Queue> all = queues();
     Queue own = all.getOrDefault(chat, Queue.EMPTY);
@@ -236,7 +228,7 @@ final class OutboxStore {
     return storage.write(() -> items(lane).findFirst().orElse(null));
   }
 
-  /** Whether an entry is still queued. A sequence number is reused once its chat has no entries. */
+  /// Whether an entry is still queued. A sequence number is reused once its chat has no entries.
   boolean has(Item item) {
     return storage.write(() ->
         queue(item.chat).has(item.sequence)
@@ -263,10 +255,8 @@ final class OutboxStore {
     return new Item(chat, sequence, read(document(chat, sequence)));
   }
 
-  /**
-   * Moves the first entry of a chat's main queue to its uploads, with new content. Does nothing if
-   * another program has moved, signed or removed the entry.
-   */
+  /// Moves the first entry of a chat's main queue to its uploads, with new content. Does nothing if
+  /// another program has moved, signed or removed the entry.
   void moveToUploads(Item item, Content content) {
     storage.write(() -> {
       if (item.equals(first(Lane.main(item.chat)))) {
@@ -277,7 +267,7 @@ final class OutboxStore {
     });
   }
 
-  /** Opens the files of a text that is not signed yet. */
+  /// Opens the files of a text that is not signed yet.
   List<FileUpload> openFiles(Item item) {
     List<Attachment> attachments = ((Content.Text) item.entry().content()).files();
     List<FileUpload> files = new ArrayList<>();
@@ -307,12 +297,10 @@ final class OutboxStore {
     }
   }
 
-  /**
-   * Records the attempts, the last of which is about to be sent.
-   *
-   * @param content the signed content, with the ids and keys of its files
-   * @return false if the entry is gone, or has other attempts than the expected ones
-   */
+  /// Records the attempts, the last of which is about to be sent.
+  ///
+  /// @param content the signed content, with the ids and keys of its files
+  /// @return false if the entry is gone, or has other attempts than the expected ones
   boolean compareAndSetAttempts(
       Item item, List<Repeats.Attempt> expected, List<Repeats.Attempt> attempts, Content content) {
     List<JsonObject> encoded =
@@ -334,7 +322,7 @@ final class OutboxStore {
     });
   }
 
-  /** Removes the first entry of a lane. Idempotent. */
+  /// Removes the first entry of a lane. Idempotent.
   void remove(Item item) {
     storage.write(() -> {
       if (has(item)) {
@@ -345,7 +333,7 @@ final class OutboxStore {
     });
   }
 
-  /** Removes and returns the entries at the end of a chat's two queues that were never signed. */
+  /// Removes and returns the entries at the end of a chat's two queues that were never signed.
   List<Entry> removeUnsigned(Recipient chat) {
     return storage.write(() -> {
       Queue queue = queue(chat);

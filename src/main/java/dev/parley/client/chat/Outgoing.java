@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A text to send, with its options. */
+/// A text to send, with its options.
 @Preview
 public final class Outgoing {
 
@@ -48,24 +48,22 @@ public final class Outgoing {
     this.poll = poll;
   }
 
-  /** Creates a text message, which is sent only if it can be encrypted. */
+  /// Creates a text message, which is sent only if it can be encrypted.
   public static Outgoing of(String text) {
     return new Outgoing(
         text, null, List.of(), Markup.NONE, false, WriteConcern.ACCEPTED, true, null);
   }
 
-  /** Creates a message with a poll or an event. */
+  /// Creates a message with a poll or an event.
   public static Outgoing of(Poll poll) {
     return new Outgoing(
         poll.text(), null, List.of(), Markup.NONE, false, WriteConcern.ACCEPTED, true, poll);
   }
 
-  /**
-   * Creates a forwarded copy of a text. Mentions become plain names, because they refer to members
-   * of the original chat, and their raw text was never shown to the user.
-   *
-   * @param name resolves a mentioned user's name; if it is empty, the address is used
-   */
+  /// Creates a forwarded copy of a text. Mentions become plain names, because they refer to members
+  /// of the original chat, and their raw text was never shown to the user.
+  ///
+  /// @param name resolves a mentioned user's name; if it is empty, the address is used
   static Outgoing forwarding(Content.Text text, Function<Address, String> name) {
     Function<Mention, String> label =
         one -> {
@@ -87,12 +85,12 @@ public final class Outgoing {
     return new Outgoing(text, id, files, markup, forwarded, concern, isEncrypted, poll);
   }
 
-  /** Returns a copy with one more attached file. */
+  /// Returns a copy with one more attached file.
   public Outgoing withFile(FileUpload upload) {
     return withFiles(Stream.concat(files.stream(), Stream.of(upload)).toList());
   }
 
-  /** Returns a copy with exactly these attached files. */
+  /// Returns a copy with exactly these attached files.
   public Outgoing withFiles(List<FileUpload> all) {
     return new Outgoing(text, replyTo, all, markup, forwarded, concern, isEncrypted, poll);
   }
@@ -105,10 +103,8 @@ public final class Outgoing {
     return new Outgoing(text, replyTo, files, markup, forwarded, other, isEncrypted, poll);
   }
 
-  /**
-   * Returns a copy that is sent in plaintext, for clients without encryption. Every node can read
-   * it.
-   */
+  /// Returns a copy that is sent in plaintext, for clients without encryption. Every node can read
+  /// it.
   public Outgoing unencrypted() {
     return new Outgoing(text, replyTo, files, markup, forwarded, concern, false, poll);
   }
@@ -122,17 +118,17 @@ public final class Outgoing {
         .withForwarded(forwarded);
   }
 
-  /** Returns the text; may be empty if there are files. */
+  /// Returns the text; may be empty if there are files.
   public String text() {
     return text;
   }
 
-  /** Returns the id of the quoted message, if this one is a reply. */
+  /// Returns the id of the quoted message, if this one is a reply.
   public @Nullable Hash replyTo() {
     return replyTo;
   }
 
-  /** Returns at most 32 files, which readers see as an album. */
+  /// Returns at most 32 files, which readers see as an album.
   public List<FileUpload> files() {
     return files;
   }
@@ -149,12 +145,12 @@ public final class Outgoing {
     return concern;
   }
 
-  /** Returns false if the message is sent in plaintext. */
+  /// Returns false if the message is sent in plaintext.
   public boolean isEncrypted() {
     return isEncrypted;
   }
 
-  /** Returns the poll, if any. A poll has no other text, files or markup. */
+  /// Returns the poll, if any. A poll has no other text, files or markup.
   public @Nullable Poll poll() {
     return poll;
   }

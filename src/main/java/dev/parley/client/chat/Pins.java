@@ -23,13 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads and changes the pinned messages of a group. The methods block. */
+/// Reads and changes the pinned messages of a group. The methods block.
 record Pins(ChatReader reader, Hash group) {
 
-  /** How far a message's HLC timestamp may precede its signed time. */
+  /// How far a message's HLC timestamp may precede its signed time.
   private static final long SKEW_MS = 60_000;
 
-  /** The id that this device shows for a pinned message, which may be that of another attempt. */
+  /// The id that this device shows for a pinned message, which may be that of another attempt.
   Hash idOf(Pin pin) {
     return stored(pin).map(message -> message.posted().id()).orElse(pin.id());
   }
@@ -38,10 +38,8 @@ record Pins(ChatReader reader, Hash group) {
     return Optional.ofNullable(reader.storage.history().findUnchanged(group, pin.id()));
   }
 
-  /**
-   * Whether a pinned message is gone. That includes one deleted by an admin, which stays hidden for
-   * days before it is erased.
-   */
+  /// Whether a pinned message is gone. That includes one deleted by an admin, which stays hidden
+  /// for days before it is erased.
   private boolean isGone(Pin pin) {
     FullMessage message = reader.storage.history().find(group, pin.id());
     ChatFacts facts = reader.view().facts(new Recipient.Group(group));
@@ -49,7 +47,7 @@ record Pins(ChatReader reader, Hash group) {
         && message.view(facts, reader.nowMs()).state() != MessageView.State.SHOWN;
   }
 
-  /** See {@link ChatClient#pinned}. */
+  /// See [ChatClient#pinned].
   List<ChatMessage> messages() {
     Recipient chat = new Recipient.Group(group);
     RuntimeException failure =
@@ -74,10 +72,8 @@ record Pins(ChatReader reader, Hash group) {
     return GroupInfo.of(state, reader.client.knownGroupOps(group)).pins();
   }
 
-  /**
-   * Returns the position from which the chat must be synced, since any later message may edit or
-   * delete a pinned one.
-   */
+  /// Returns the position from which the chat must be synced, since any later message may edit or
+  /// delete a pinned one.
   private Position oldest() {
     return known().stream()
         .map(pin -> Position.atTime(Math.max(0, pin.ts() - SKEW_MS)))
@@ -99,10 +95,8 @@ record Pins(ChatReader reader, Hash group) {
     return change(idOf(new Pin(id, 0)), List.of());
   }
 
-  /**
-   * Updates the pins. Also drops the pins of deleted messages, which are invisible and would never
-   * be unpinned.
-   */
+  /// Updates the pins. Also drops the pins of deleted messages, which are invisible and would never
+  /// be unpinned.
   private Receipt change(Hash dropped, List<Pin> added) {
     GroupClientImpl groups = reader.client.plain().groups();
     List<MemberOp> ops = await(groups.ops(group));

@@ -20,14 +20,12 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Signs copies of the deletes that a purge has taken off the nodes, in the groups where the user is
- * an admin. Otherwise a new device would show those texts again. A run is idempotent, since a text
- * with a stored copy needs no other. Thread-safe.
- */
+/// Signs copies of the deletes that a purge has taken off the nodes, in the groups where the user
+/// is an admin. Otherwise a new device would show those texts again. A run is idempotent, since a
+/// text with a stored copy needs no other. Thread-safe.
 final class PurgedDeletes {
 
-  /** For how long after a purge the groups are checked, since the user may yet become an admin. */
+  /// For how long after a purge the groups are checked, since the user may yet become an admin.
   private static final long RECHECK_MS = 7 * Hlc.DAY_MS;
 
   private static final long RETRY_MS = Duration.ofMinutes(1).toMillis();
@@ -44,7 +42,7 @@ final class PurgedDeletes {
     this.history = reader.storage.history();
   }
 
-  /** Makes a run due if an event may have brought a purge or a promotion, and starts a due run. */
+  /// Makes a run due if an event may have brought a purge or a promotion, and starts a due run.
   void note(LiveEvent event) {
     if (event instanceof GroupChangeImpl || event instanceof LiveEvent.Ready) {
       dueMs.set(0);
@@ -52,7 +50,7 @@ final class PurgedDeletes {
     runIfDue();
   }
 
-  /** Starts a run in the background if one is due. The future never fails. */
+  /// Starts a run in the background if one is due. The future never fails.
   Future<Void> runIfDue() {
     if (reader.nowMs() < dueMs.get() || !isRunning.compareAndSet(false, true)) {
       return Future.succeededFuture();

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@link Quote}. */
+/// Implements [Quote].
 record QuoteImpl(
     Hash id,
     @Nullable Address author,
@@ -27,10 +27,8 @@ record QuoteImpl(
     mentions = within(text, mentions);
   }
 
-  /**
-   * Clips mentions to the shortened text. A truncated mention is kept, so that the sender's text
-   * under it is never shown.
-   */
+  /// Clips mentions to the shortened text. A truncated mention is kept, so that the sender's text
+  /// under it is never shown.
   private static List<Mention> within(String text, List<Mention> mentions) {
     return mentions.stream()
         .filter(one -> one.start() < text.length())

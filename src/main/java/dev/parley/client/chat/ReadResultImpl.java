@@ -2,5 +2,5 @@ package dev.parley.client.chat;
 
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@link ReadResult}. */
+/// Implements [ReadResult].
 public record ReadResultImpl<T>(T page, @Nullable Throwable failure) implements ReadResult<T> {}

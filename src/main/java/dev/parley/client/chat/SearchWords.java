@@ -8,13 +8,11 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The words of a search. A text matches if it contains all of them, also inside other words,
- * ignoring case and accents.
- */
+/// The words of a search. A text matches if it contains all of them, also inside other words,
+/// ignoring case and accents.
 record SearchWords(List<String> folded) {
 
-  /** The maximum length of a folded text, in UTF-16 code units. */
+  /// The maximum length of a folded text, in UTF-16 code units.
   private static final int MAX_FOLDED = Limits.TEXT_BYTES;
 
   private static final Pattern SPACE = Pattern.compile("\\s+");
@@ -39,11 +37,9 @@ record SearchWords(List<String> folded) {
     return true;
   }
 
-  /**
-   * Folds case and removes accents. It uses upper case, which unifies more than lower case: "ß"
-   * becomes "SS", and both forms of sigma become one. Normalization expands some signs to whole
-   * words; if the text gets too long, its end is cut off.
-   */
+  /// Folds case and removes accents. It uses upper case, which unifies more than lower case: "ß"
+  /// becomes "SS", and both forms of sigma become one. Normalization expands some signs to whole
+  /// words; if the text gets too long, its end is cut off.
   private static String fold(String text) {
     // Strips combining marks first, since normalization sorts each run of them in quadratic time.
     String decomposed =

@@ -43,15 +43,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The user-visible view of the local store at one moment. It is a function of the stored records,
- * the shared settings and the time, and makes no requests. Not thread-safe; the methods block.
- */
+/// The user-visible view of the local store at one moment. It is a function of the stored records,
+/// the shared settings and the time, and makes no requests. Not thread-safe; the methods block.
 final class StoreView {
 
-  /**
-   * The maximum number of hidden messages that are skipped to fill a page, or to find a preview.
-   */
+  /// The maximum number of hidden messages that are skipped to fill a page, or to find a preview.
   private static final int MAX_HIDDEN = 20_000;
 
   private static final int MAX_HIDDEN_FOR_PREVIEW = 500;
@@ -89,7 +85,7 @@ final class StoreView {
     return chats.computeIfAbsent(chat, storage.chats()::get);
   }
 
-  /** Computes something from a stored message; empty if that is null or fails. */
+  /// Computes something from a stored message; empty if that is null or fails.
   private <T> Optional<T> attempt(FullMessage message, Supplier<@Nullable T> work) {
     return storage
         .skipped()
@@ -104,7 +100,7 @@ final class StoreView {
     return attempt(message, () -> isVisible(chat, message) ? show(chat, message) : null);
   }
 
-  /** Whether a stored message is exposed to the user at all. */
+  /// Whether a stored message is exposed to the user at all.
   private boolean isVisible(Recipient chat, FullMessage message) {
     Posted posted = message.posted();
     // The readers of a channel may send changes and nothing else.
@@ -119,17 +115,15 @@ final class StoreView {
         && !blocking.hides(chat, message.read().message());
   }
 
-  /**
-   * A blocked user's edits concern only her hidden texts, and so do her deletes unless she is an
-   * admin.
-   */
+  /// A blocked user's edits concern only her hidden texts, and so do her deletes unless she is an
+  /// admin.
   private boolean isChangeOfHiddenText(Recipient chat, Posted message) {
     return blocking.hides(message.author())
         && (message.content() instanceof Content.Edit
             || !facts(chat).wasAdmin(message.author(), message.hlc()));
   }
 
-  /** Whether the user was in a message's audience. Otherwise its key will never be granted. */
+  /// Whether the user was in a message's audience. Otherwise its key will never be granted.
   private boolean isMeantForUser(Recipient chat, ReadMessage read) {
     GroupState group = facts(chat).group();
     return !read.isKeyMissing()
@@ -140,7 +134,7 @@ final class StoreView {
                 chat, _ -> group.hasHistory(storage.groups().ops(chat.chat(self))));
   }
 
-  /** Whether a message is by somebody who may send nothing to its chat. */
+  /// Whether a message is by somebody who may send nothing to its chat.
   boolean isByNonMember(Recipient chat, Address author, long hlc) {
     return !facts(chat).mayRespond(author, hlc);
   }
@@ -167,10 +161,8 @@ final class StoreView {
         .orElse(QuoteImpl.unknown(id));
   }
 
-  /**
-   * Returns the id of a missing predecessor of a message, but only if the device would have fetched
-   * it had the node stored it.
-   */
+  /// Returns the id of a missing predecessor of a message, but only if the device would have
+  /// fetched it had the node stored it.
   private @Nullable Hash missingBefore(Recipient chat, Posted message, MessageView view) {
     Hash id = chat.chat(self);
     StoredChat known = stored(chat);
@@ -187,7 +179,7 @@ final class StoreView {
         .orElse(null);
   }
 
-  /** Finds a message by id; empty if it is not stored or is hidden. */
+  /// Finds a message by id; empty if it is not stored or is hidden.
   Optional<ChatMessage> find(Recipient chat, Hash id) {
     return Optional.ofNullable(history.find(chat.chat(self), id))
         .flatMap(one -> showIfVisible(chat, one));
@@ -198,11 +190,9 @@ final class StoreView {
         one -> one.attempts().getFirst().isShown() && test(one, () -> isVisible(chat, one)));
   }
 
-  /**
-   * The stored messages of a page.
-   *
-   * @param end the position of the last one; null if the range has ended before the page was full
-   */
+  /// The stored messages of a page.
+  ///
+  /// @param end the position of the last one; null if the range has ended before the page was full
   record Rows(
       List<ChatMessage> all,
       List<Rejected> strangers,
@@ -215,7 +205,7 @@ final class StoreView {
     }
   }
 
-  /** Scans a range until it has found {@code limit} user-visible messages. */
+  /// Scans a range until it has found `limit` user-visible messages.
   Rows rows(Recipient chat, History.Range range, int limit) {
     List<ChatMessage> all = new ArrayList<>();
     List<Rejected> strangers = new ArrayList<>();
@@ -244,10 +234,8 @@ final class StoreView {
     return new Rows(withEachGapOnce(all), strangers, readPosition, null, false);
   }
 
-  /**
-   * Reports each missing message only once, at the oldest message that references it. Two devices
-   * of a user can reference the same one.
-   */
+  /// Reports each missing message only once, at the oldest message that references it. Two devices
+  /// of a user can reference the same one.
   private static List<ChatMessage> withEachGapOnce(List<ChatMessage> messages) {
     Map<Hash, ChatMessage> reporters = new HashMap<>();
     messages.stream()
@@ -260,13 +248,11 @@ final class StoreView {
         .toList();
   }
 
-  /**
-   * Searches the currently displayed text of messages. The sender's text under a mention is not
-   * searched.
-   *
-   * @param in null for all chats
-   * @param isAuthor null for all authors
-   */
+  /// Searches the currently displayed text of messages. The sender's text under a mention is not
+  /// searched.
+  ///
+  /// @param in null for all chats
+  /// @param isAuthor null for all authors
   ChatPage search(
       String words,
       @Nullable Recipient in,
@@ -306,7 +292,7 @@ final class StoreView {
             Markdown.withLabels(view.content().searchText(), view.content().markup(), _ -> " "));
   }
 
-  /** Whether a change has an effect, or may have one when its target arrives. */
+  /// Whether a change has an effect, or may have one when its target arrives.
   boolean mayApply(Recipient chat, Posted change) {
     if (change.content() instanceof Content.Response) {
       // Ignores responses other than votes, which this version does not interpret.
@@ -345,7 +331,7 @@ final class StoreView {
         || change.content() instanceof Content.Restore;
   }
 
-  /** Returns the newest user-visible message of a chat. */
+  /// Returns the newest user-visible message of a chat.
   @Nullable FullMessage newest(Recipient chat) {
     return shown(
             chat,
@@ -354,25 +340,21 @@ final class StoreView {
         .orElse(null);
   }
 
-  /**
-   * Returns the HLC timestamp at which the user's current membership began; 0 in a dialog or if
-   * unknown.
-   */
+  /// Returns the HLC timestamp at which the user's current membership began; 0 in a dialog or if
+  /// unknown.
   long joined(Recipient chat) {
     return facts(chat).group() == null
         ? 0
         : requireNonNull(facts(chat).group()).membership(self).since();
   }
 
-  /** Returns the HLC timestamp after which the messages of a chat can be unread. */
+  /// Returns the HLC timestamp after which the messages of a chat can be unread.
   private long unreadAfter(StoredChat chat) {
     return Math.max(chat.readPosition, chat.membershipStart(joined(chat.recipient)));
   }
 
-  /**
-   * Returns the texts that wait for their keys, and that a read position would confirm. That
-   * includes those of an earlier membership, although they are not unread.
-   */
+  /// Returns the texts that wait for their keys, and that a read position would confirm. That
+  /// includes those of an earlier membership, although they are not unread.
   List<StoredMessage> skippedBy(Recipient with, long position) {
     StoredChat chat = stored(with);
     long after = unreadAfter(chat);
@@ -382,7 +364,7 @@ final class StoreView {
         hlc -> hlc > after || hlc > chat.readPosition && facts(with).wasMember(self, hlc));
   }
 
-  /** Whether the user has accepted a chat, on any device. */
+  /// Whether the user has accepted a chat, on any device.
   boolean isAccepted(StoredChat chat) {
     SharedSettings settings = blocking.settings();
     return chat.isAccepted
@@ -433,7 +415,7 @@ final class StoreView {
         draft.control());
   }
 
-  /** Counts the unread messages of a chat, using the node's count for those not fetched yet. */
+  /// Counts the unread messages of a chat, using the node's count for those not fetched yet.
   private int unread(StoredChat chat) {
     Recipient with = chat.recipient;
     long after = Math.max(unreadAfter(chat), blocking.settings().deletedUpTo(with));

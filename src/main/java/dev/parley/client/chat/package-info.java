@@ -1,7 +1,5 @@
-/**
- * The high-level API for bots and applications. {@link ChatClient} adds end-to-end encryption,
- * local storage and the conversation rules to the HTTP client.
- */
+/// The high-level API for bots and applications. [ChatClient] adds end-to-end encryption, local
+/// storage and the conversation rules to the HTTP client.
 @NullMarked
 package dev.parley.client.chat;
 

@@ -8,9 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Reads binary fields sequentially. Throws {@link MalformedException} if the input is truncated.
- */
+/// Reads binary fields sequentially. Throws [MalformedException] if the input is truncated.
 public final class ByteReader {
 
   private final ByteBuffer in;
@@ -26,7 +24,7 @@ public final class ByteReader {
     return Bytes.of(bytes);
   }
 
-  /** Reads bytes with a four-byte length prefix. */
+  /// Reads bytes with a four-byte length prefix.
   public Bytes sized() {
     require(Integer.BYTES);
     return bytes(in.getInt());
@@ -63,7 +61,7 @@ public final class ByteReader {
     return bytes(in.remaining());
   }
 
-  /** Throws unless this many bytes are left. */
+  /// Throws unless this many bytes are left.
   public void require(int length) {
     if (length < 0 || length > in.remaining()) {
       throw new MalformedException("it is truncated");

@@ -8,12 +8,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 
-/** Writes fields one after the other, as {@link ByteReader} reads them. */
+/// Writes fields one after the other, as [ByteReader] reads them.
 public final class ByteWriter {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-  /** Starts the input of a {@link #hash} with a domain separation tag. */
+  /// Starts the input of a [#hash] with a domain separation tag.
   public static ByteWriter inDomain(String domain) {
     return new ByteWriter().bytes(domain.getBytes(StandardCharsets.US_ASCII)).u8(0);
   }
@@ -32,7 +32,7 @@ public final class ByteWriter {
     return this;
   }
 
-  /** Writes bytes with a four-byte length prefix. */
+  /// Writes bytes with a four-byte length prefix.
   public ByteWriter sized(Bytes value) {
     return bytes(ByteBuffer.allocate(Integer.BYTES).putInt(value.length()).array()).bytes(value);
   }

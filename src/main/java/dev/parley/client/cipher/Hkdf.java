@@ -8,18 +8,16 @@ import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
 import org.jspecify.annotations.Nullable;
 
-/** Derives keys by HKDF with SHA-256 (RFC 5869). Keys for different purposes are unrelated. */
+/// Derives keys by HKDF with SHA-256 (RFC 5869). Keys for different purposes are unrelated.
 public final class Hkdf {
 
   private static final String PROFILE = "parley-e2ee-1 ";
 
   private Hkdf() {}
 
-  /**
-   * Derives {@code length} bytes.
-   *
-   * @param parts what the key is bound to, besides its purpose
-   */
+  /// Derives `length` bytes.
+  ///
+  /// @param parts what the key is bound to, besides its purpose
   public static byte[] derive(
       byte @Nullable [] salt, byte[] secret, String purpose, int length, Bytes... parts) {
     ByteArrayOutputStream info = new ByteArrayOutputStream();

@@ -7,21 +7,19 @@ import org.bouncycastle.crypto.modes.ChaCha20Poly1305;
 import org.bouncycastle.crypto.params.AEADParameters;
 import org.bouncycastle.crypto.params.KeyParameter;
 
-/** ChaCha20-Poly1305 (RFC 8439) under a key and nonce that are derived together for one use. */
+/// ChaCha20-Poly1305 (RFC 8439) under a key and nonce that are derived together for one use.
 public final class OneTimeCipher {
 
-  /** The length of the key followed by the nonce. */
+  /// The length of the key followed by the nonce.
   public static final int KEY_BYTES = 32 + 12;
 
   public static final int TAG_BYTES = 16;
 
   private OneTimeCipher() {}
 
-  /**
-   * Encrypts and authenticates a plaintext.
-   *
-   * @param header the associated data, which is authenticated but not part of the result
-   */
+  /// Encrypts and authenticates a plaintext.
+  ///
+  /// @param header the associated data, which is authenticated but not part of the result
   public static byte[] seal(byte[] key, byte[] header, byte[] text) {
     try {
       return process(true, key, header, text);
@@ -30,7 +28,7 @@ public final class OneTimeCipher {
     }
   }
 
-  /** Decrypts a ciphertext; throws {@link MalformedException} if authentication fails. */
+  /// Decrypts a ciphertext; throws [MalformedException] if authentication fails.
   public static byte[] open(byte[] key, byte[] header, byte[] sealed) {
     if (sealed.length < TAG_BYTES) {
       throw new MalformedException("box", "is too short");

@@ -6,10 +6,10 @@ import dev.parley.client.content.Draft;
 import dev.parley.protocol.Bytes;
 import java.nio.ByteBuffer;
 
-/** The plaintext format of an encrypted message, padded with zeros to hide its exact length. */
+/// The plaintext format of an encrypted message, padded with zeros to hide its exact length.
 public final class PaddedContent {
 
-  /** The maximum length of the content before padding. */
+  /// The maximum length of the content before padding.
   public static final int MAX_BYTES = 44 * 1024;
 
   private static final int HEAD = 1 + 4 + 4;
@@ -31,7 +31,7 @@ public final class PaddedContent {
     return out.array();
   }
 
-  /** By how many bytes the content is too long; 0 or less if it fits. */
+  /// By how many bytes the content is too long; 0 or less if it fits.
   public static int excess(Draft content) {
     return HEAD
         + Utf8.encode(content.text(), "text").length
@@ -39,7 +39,7 @@ public final class PaddedContent {
         - MAX_BYTES;
   }
 
-  /** Rounds up to a power of two, or above one kilobyte to whole kilobytes. */
+  /// Rounds up to a power of two, or above one kilobyte to whole kilobytes.
   public static int padded(int length) {
     if (length > STEP) {
       return (length + STEP - 1) / STEP * STEP;

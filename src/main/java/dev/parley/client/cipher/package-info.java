@@ -1,4 +1,4 @@
-/** Cryptographic primitives: authenticated encryption, key derivation and padding. */
+/// Cryptographic primitives: authenticated encryption, key derivation and padding.
 @NullMarked
 package dev.parley.client.cipher;
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@link Attachment}, and encodes it in the control of a message. */
+/// Implements [Attachment], and encodes it in the control of a message.
 public record AttachmentImpl(
     Bytes key,
     Hash id,
@@ -47,7 +47,7 @@ public record AttachmentImpl(
 
   private static final int MAX_THUMBNAIL_BYTES = 0xffff;
 
-  /** A long name keeps this many characters at its end, to preserve the file extension. */
+  /// A long name keeps this many characters at its end, to preserve the file extension.
   private static final int KEPT_END = 12;
 
   private static final String NOT_IN_NAMES = "/\\:*?\"<>|";
@@ -56,10 +56,7 @@ public record AttachmentImpl(
 
   private static final Pattern OUTSIDE = Pattern.compile("^[. ]+|[. ]+$");
 
-  /**
-   * Cleans and shortens the name, and throws {@link MalformedException} if another field is
-   * invalid.
-   */
+  /// Cleans and shortens the name, and throws [MalformedException] if another field is invalid.
   public AttachmentImpl {
     if (size < 1 || size > MAX_BYTES) {
       throw new MalformedException("size", "must be 1 to " + MAX_BYTES + " bytes");
@@ -89,7 +86,7 @@ public record AttachmentImpl(
     this(key, id, size, width, height, milliseconds, preview, name, null);
   }
 
-  /** Parses the attachments in the control field of a text message, skipping malformed ones. */
+  /// Parses the attachments in the control field of a text message, skipping malformed ones.
   public static List<Attachment> in(Bytes control) {
     List<Item> items = Item.all(control);
 
@@ -103,7 +100,7 @@ public record AttachmentImpl(
         .toList();
   }
 
-  /** Returns a copy with the thumbnail from the first valid item that references this file. */
+  /// Returns a copy with the thumbnail from the first valid item that references this file.
   private Attachment withThumbnail(List<Item> items) {
     for (Item item : items) {
       ByteBuffer in = ByteBuffer.wrap(item.value().view());
@@ -170,7 +167,7 @@ public record AttachmentImpl(
     return letters.toString();
   }
 
-  /** Sanitizes a name, so that it is safe to display and to use as a file name. */
+  /// Sanitizes a name, so that it is safe to display and to use as a file name.
   public static String clean(String name) {
     StringBuilder safe = new StringBuilder();
     name.codePoints()
@@ -180,7 +177,7 @@ public record AttachmentImpl(
     return OUTSIDE.matcher(SPACES.matcher(safe).replaceAll(" ")).replaceAll("");
   }
 
-  /** Formats a size for display: "213 KB", "1.4 MB". */
+  /// Formats a size for display: "213 KB", "1.4 MB".
   public static String describe(long bytes) {
     if (bytes <= 999_000) {
       return (bytes + 999) / 1_000 + " KB";
@@ -190,19 +187,19 @@ public record AttachmentImpl(
     return tenths / 10 + "." + tenths % 10 + (isLarge ? " GB" : " MB");
   }
 
-  /** Omits the key, which a log must not contain. */
+  /// Omits the key, which a log must not contain.
   @Override
   public String toString() {
     return label();
   }
 
-  /** Returns the file ids of an attachment and of its thumbnail. */
+  /// Returns the file ids of an attachment and of its thumbnail.
   public static Stream<Hash> storedIds(Attachment file) {
     Attachment thumbnail = file.thumbnail();
     return thumbnail == null ? Stream.of(file.id()) : Stream.of(file.id(), thumbnail.id());
   }
 
-  /** Encodes an attachment as an item for the control of a message. */
+  /// Encodes an attachment as an item for the control of a message.
   public static Bytes toControl(Attachment file) {
     byte[] end = file.name().getBytes(StandardCharsets.UTF_8);
     ByteBuffer value = ByteBuffer.allocate(FIXED + file.preview().length() + end.length);
@@ -215,7 +212,7 @@ public record AttachmentImpl(
     return new Item(ITEM, Bytes.of(value.array())).encode();
   }
 
-  /** Encodes the thumbnail of an attachment as a control item. */
+  /// Encodes the thumbnail of an attachment as a control item.
   static Optional<Item> thumbnailItem(Attachment file) {
     Attachment thumbnail = file.thumbnail();
     if (thumbnail == null) {

@@ -17,16 +17,14 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The parsed content of a message. Each kind has a nested class and a constant in {@link Type}. */
+/// The parsed content of a message. Each kind has a nested class and a constant in [Type].
 @Stable
 public sealed interface Content {
 
-  /**
-   * The longest text, in bytes of UTF-8, that can be encrypted with one file and all other items.
-   */
+  /// The longest text, in bytes of UTF-8, that can be encrypted with one file and all other items.
   int MAX_TEXT_BYTES = 42 * 1024;
 
-  /** The table of the kinds of message: the {@code msg_type}, what it is for, and its parser. */
+  /// The table of the kinds of message: the `msg_type`, what it is for, and its parser.
   enum Type {
     TEXT(0, Use.SHOWN, Text::parse),
     MOVED(10, Use.SHOWN, Moved::parse),
@@ -36,26 +34,24 @@ public sealed interface Content {
     RESTORE(22, Use.CHANGE, Restore::parse),
     TIMER(14, Use.SHOWN, Timer::parse),
     VOTE(19, Use.RESPONSE, Response::parse),
-    /**
-     * A response that is not a vote. For their shared number, {@link #of} returns {@link #VOTE}.
-     */
+    /// A response that is not a vote. For their shared number, [#of] returns [#VOTE].
     RESPONSE(19, Use.RESPONSE, Response::parse),
     UNKNOWN(-1, Use.SHOWN, _ -> Optional.empty()),
     UNREADABLE(-1, Use.SHOWN, _ -> Optional.empty());
 
     private enum Use {
-      /** Displayed as a line in the chat. */
+      /// Displayed as a line in the chat.
       SHOWN,
-      /** Modifies other messages, and is not displayed itself. */
+      /// Modifies other messages, and is not displayed itself.
       CHANGE,
-      /** A change that the readers of a channel may send too. */
+      /// A change that the readers of a channel may send too.
       RESPONSE
     }
 
     private final int number;
     private final Use use;
 
-    /** Parses content of this type, and returns empty for malformed fields. */
+    /// Parses content of this type, and returns empty for malformed fields.
     private final Function<Draft, Optional<Content>> parser;
 
     Type(int number, Use use, Function<Draft, Optional<Content>> parser) {
@@ -64,7 +60,7 @@ public sealed interface Content {
       this.parser = parser;
     }
 
-    /** Returns the type with this {@code msg_type}, or {@link #UNKNOWN}. */
+    /// Returns the type with this `msg_type`, or [#UNKNOWN].
     public static Type of(int number) {
       for (Type type : values()) {
         if (type.number == number) {
@@ -74,24 +70,23 @@ public sealed interface Content {
       return UNKNOWN;
     }
 
-    /** Returns the {@code msg_type}; -1 if the type has none of its own. */
+    /// Returns the `msg_type`; -1 if the type has none of its own.
     public int number() {
       return number;
     }
 
-    /**
-     * Returns whether messages of this type are displayed, as opposed to only processed by clients.
-     */
+    /// Returns whether messages of this type are displayed, as opposed to only processed by
+    /// clients.
     public boolean isShown() {
       return use == Use.SHOWN;
     }
 
-    /** Returns whether messages of this type modify others, as reactions, edits and deletes do. */
+    /// Returns whether messages of this type modify others, as reactions, edits and deletes do.
     public boolean isChange() {
       return !isShown();
     }
 
-    /** Returns whether the read-only members of a channel may send this type too. */
+    /// Returns whether the read-only members of a channel may send this type too.
     public boolean isResponse() {
       return use == Use.RESPONSE;
     }
@@ -99,55 +94,47 @@ public sealed interface Content {
 
   Type type();
 
-  /** Returns the words that the author wrote; empty if there are none. They are not escaped. */
+  /// Returns the words that the author wrote; empty if there are none. They are not escaped.
   default String text() {
     return "";
   }
 
-  /** Returns the id of the quoted message, if any. */
+  /// Returns the id of the quoted message, if any.
   default @Nullable Hash refersTo() {
     return null;
   }
 
-  /**
-   * Returns the ids of the messages that this {@link Type#isChange change} modifies; otherwise
-   * empty.
-   */
+  /// Returns the ids of the messages that this [`change`][Type#isChange] modifies; otherwise empty.
   default List<Hash> targets() {
     return List.of();
   }
 
-  /**
-   * Returns a copy of this change with another target. Each kind with {@link #targets} overrides
-   * it.
-   */
+  /// Returns a copy of this change with another target. Each kind with [#targets] overrides it.
   default Content withTarget(Hash other) {
     return this;
   }
 
-  /** Returns the formatting and mentions of the {@link #text}. */
+  /// Returns the formatting and mentions of the [#text].
   default Markup markup() {
     return Markup.NONE;
   }
 
-  /** Returns a short description for a list of conversations; may be empty. */
+  /// Returns a short description for a list of conversations; may be empty.
   default String summary() {
     return text();
   }
 
-  /** Returns the text that full-text search matches. */
+  /// Returns the text that full-text search matches.
   default String searchText() {
     return text();
   }
 
-  /**
-   * Encodes this content for sending.
-   *
-   * @throws IllegalArgumentException if the content is {@link Unreadable}
-   */
+  /// Encodes this content for sending.
+  ///
+  /// @throws IllegalArgumentException if the content is [Unreadable]
   Draft toDraft();
 
-  /** Parses the fields of a message. Malformed content becomes {@link Unknown}. */
+  /// Parses the fields of a message. Malformed content becomes [Unknown].
   static Content of(Draft fields) {
     return Type.of(fields.type()).parser.apply(fields).orElseGet(() -> new Unknown(fields));
   }
@@ -156,7 +143,7 @@ public sealed interface Content {
     return Draft.of(content.text(), content.type().number(), control);
   }
 
-  /** A text, files, or both. */
+  /// A text, files, or both.
   final class Text implements Content {
 
     private final String text;
@@ -168,7 +155,7 @@ public sealed interface Content {
     private final @Nullable Previous previous;
     private final @Nullable Poll poll;
 
-    /** The item that makes the text an event or a call; see {@link TextFormat}. */
+    /// The item that makes the text an event or a call; see [TextFormat].
     private final @Nullable Item card;
 
     private Text(
@@ -210,10 +197,8 @@ public sealed interface Content {
           poll.text(), null, List.of(), Markup.NONE, false, Duration.ZERO, null, poll, null);
     }
 
-    /**
-     * Parses a text; empty if there are neither words nor a file, since the message may be from a
-     * newer version.
-     */
+    /// Parses a text; empty if there are neither words nor a file, since the message may be from a
+    /// newer version.
     private static Optional<Content> parse(Draft fields) {
       if (fields.control().isEmpty()) {
         return Optional.of(of(fields.text()));
@@ -275,10 +260,8 @@ public sealed interface Content {
       return draft(this, items.encode());
     }
 
-    /**
-     * Returns a copy with another text, and without the poll, event or call that the old text may
-     * have encoded.
-     */
+    /// Returns a copy with another text, and without the poll, event or call that the old text may
+    /// have encoded.
     public Text withText(String newText) {
       return new Text(newText, replyTo, files, markup, forwarded, timer, previous, null, null);
     }
@@ -335,12 +318,12 @@ public sealed interface Content {
       return text;
     }
 
-    /** Returns the id of the quoted message, if this one is a reply. */
+    /// Returns the id of the quoted message, if this one is a reply.
     public @Nullable Hash replyTo() {
       return replyTo;
     }
 
-    /** Returns at most {@link Attachment#MAX_FILES} files. */
+    /// Returns at most [Attachment#MAX_FILES] files.
     public List<Attachment> files() {
       return files;
     }
@@ -354,20 +337,18 @@ public sealed interface Content {
       return forwarded;
     }
 
-    /**
-     * Returns how long after its signed time this text disappears, in whole seconds; zero for
-     * never.
-     */
+    /// Returns how long after its signed time this text disappears, in whole seconds; zero for
+    /// never.
     public Duration timer() {
       return timer;
     }
 
-    /** Returns the author's previous text in the chat, if any. */
+    /// Returns the author's previous text in the chat, if any.
     public @Nullable Previous previous() {
       return previous;
     }
 
-    /** Returns the poll that the text encodes, if any. */
+    /// Returns the poll that the text encodes, if any.
     public @Nullable Poll poll() {
       return poll;
     }
@@ -402,14 +383,12 @@ public sealed interface Content {
     }
   }
 
-  /**
-   * The author's last text in the same chat. With it, readers notice that a message is missing.
-   *
-   * @param ts the signed time of that text, in Unix milliseconds
-   */
+  /// The author's last text in the same chat. With it, readers notice that a message is missing.
+  ///
+  /// @param ts the signed time of that text, in Unix milliseconds
   record Previous(Hash id, long ts) {}
 
-  /** The author's reaction to a text. It replaces the author's earlier one. */
+  /// The author's reaction to a text. It replaces the author's earlier one.
   final class Reaction implements Content {
 
     private final Hash target;
@@ -427,7 +406,7 @@ public sealed interface Content {
       return new Reaction(target, emoji);
     }
 
-    /** Returns whether a text is one emoji, or empty. */
+    /// Returns whether a text is one emoji, or empty.
     public static boolean isValid(String emoji) {
       return emoji.isEmpty() || Emoji.isOne(emoji);
     }
@@ -473,7 +452,7 @@ public sealed interface Content {
       return target;
     }
 
-    /** Returns one emoji, or empty to retract the reaction. */
+    /// Returns one emoji, or empty to retract the reaction.
     public String emoji() {
       return emoji;
     }
@@ -496,7 +475,7 @@ public sealed interface Content {
     }
   }
 
-  /** The author's vote in a poll. It replaces the author's earlier one. */
+  /// The author's vote in a poll. It replaces the author's earlier one.
   final class Vote implements Content {
 
     private final Hash target;
@@ -516,7 +495,7 @@ public sealed interface Content {
       return new Vote(target, options, pollHash);
     }
 
-    /** Returns this vote as the general response that it is a case of. */
+    /// Returns this vote as the general response that it is a case of.
     public Response toResponse() {
       int mask = options.stream().mapToInt(option -> 1 << option).sum();
       Bytes payload = Bytes.of(ByteBuffer.allocate(Short.BYTES).putShort((short) mask).array());
@@ -547,12 +526,12 @@ public sealed interface Content {
       return target;
     }
 
-    /** Returns the indexes of the chosen options, from 0; none retracts the vote. */
+    /// Returns the indexes of the chosen options, from 0; none retracts the vote.
     public List<Integer> options() {
       return options;
     }
 
-    /** Returns the {@link Poll#hash} of the poll that the author has seen. */
+    /// Returns the [Poll#hash] of the poll that the author has seen.
     public Hash pollHash() {
       return pollHash;
     }
@@ -576,20 +555,15 @@ public sealed interface Content {
     }
   }
 
-  /**
-   * A structured answer to a text. Each author's latest one for a target, kind and sub-key wins.
-   * This version interprets only a {@link Vote}, and stores all other responses without showing
-   * them.
-   */
+  /// A structured answer to a text. Each author's latest one for a target, kind and sub-key wins.
+  /// This version interprets only a [Vote], and stores all other responses without showing them.
   final class Response implements Content {
 
     private static final int MAX_KIND = 255;
     static final int MAX_SUB_KEY_BYTES = 16;
 
-    /**
-     * The maximum combined size of the sub-key and the payload, which must fit into one control
-     * item.
-     */
+    /// The maximum combined size of the sub-key and the payload, which must fit into one control
+    /// item.
     private static final int MAX_BYTES = 255 - 2 - Hash.LENGTH;
 
     private final Hash target;
@@ -656,22 +630,22 @@ public sealed interface Content {
       return target;
     }
 
-    /** A number from 0 to 255 that defines the sub-key, the hash and the payload. */
+    /// A number from 0 to 255 that defines the sub-key, the hash and the payload.
     public int kind() {
       return kind;
     }
 
-    /** Up to 16 bytes that distinguish an author's responses of one kind, such as a date. */
+    /// Up to 16 bytes that distinguish an author's responses of one kind, such as a date.
     public Bytes subKey() {
       return subKey;
     }
 
-    /** The hash of what the author has answered. */
+    /// The hash of what the author has answered.
     public Hash hash() {
       return hash;
     }
 
-    /** The answer. Together with the sub-key, it has at most 221 bytes. */
+    /// The answer. Together with the sub-key, it has at most 221 bytes.
     public Bytes payload() {
       return payload;
     }
@@ -697,7 +671,7 @@ public sealed interface Content {
     }
   }
 
-  /** Replaces the text of an earlier message by the same author. */
+  /// Replaces the text of an earlier message by the same author.
   final class Edit implements Content {
 
     private final Hash target;
@@ -741,7 +715,7 @@ public sealed interface Content {
       return List.of(target);
     }
 
-    /** Returns the original text, never an earlier edit. */
+    /// Returns the original text, never an earlier edit.
     public Hash target() {
       return target;
     }
@@ -775,11 +749,9 @@ public sealed interface Content {
     }
   }
 
-  /**
-   * Deletes texts for everybody: those of the author or, if an admin sends it, anybody's.
-   *
-   * @param isCopy whether it repeats another admin's delete, which a purge has taken off the nodes
-   */
+  /// Deletes texts for everybody: those of the author or, if an admin sends it, anybody's.
+  ///
+  /// @param isCopy whether it repeats another admin's delete, which a purge has taken off the nodes
   record Delete(List<Hash> targets, boolean isCopy) implements Content {
 
     public static final int MAX_TARGETS = 16;
@@ -820,7 +792,7 @@ public sealed interface Content {
     }
   }
 
-  /** An admin's undo of what former admins have deleted. Only the web client offers it. */
+  /// An admin's undo of what former admins have deleted. Only the web client offers it.
   record Restore(List<Hash> targets) implements Content {
 
     public Restore {
@@ -855,11 +827,9 @@ public sealed interface Content {
     return List.copyOf(targets);
   }
 
-  /**
-   * Sets the time after which new texts in a dialog disappear. A group's timer is in its ops.
-   *
-   * @param duration whole seconds; zero turns the timer off
-   */
+  /// Sets the time after which new texts in a dialog disappear. A group's timer is in its ops.
+  ///
+  /// @param duration whole seconds; zero turns the timer off
   record Timer(Duration duration) implements Content {
 
     private static final long MAX_SECONDS = 0xffff_ffffL;
@@ -889,7 +859,7 @@ public sealed interface Content {
     }
   }
 
-  /** The author says that another group replaces this one. */
+  /// The author says that another group replaces this one.
   record Moved(Hash chat) implements Content {
 
     private static Optional<Content> parse(Draft fields) {
@@ -908,14 +878,14 @@ public sealed interface Content {
       return Type.MOVED;
     }
 
-    /** Returns a text derived from the chat id, so that the text cannot name a different group. */
+    /// Returns a text derived from the chat id, so that the text cannot name a different group.
     @Override
     public String text() {
       return "This group goes on as " + chat;
     }
   }
 
-  /** Content of an application or of a newer version, or content that is malformed. */
+  /// Content of an application or of a newer version, or content that is malformed.
   record Unknown(Draft fields) implements Content {
 
     @Override
@@ -934,7 +904,7 @@ public sealed interface Content {
     }
   }
 
-  /** Encrypted content that this device cannot decrypt. */
+  /// Encrypted content that this device cannot decrypt.
   record Unreadable() implements Content {
 
     @Override

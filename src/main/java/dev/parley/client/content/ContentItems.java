@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Encodes and decodes the type-length-value items in a message's control field. */
+/// Encodes and decodes the type-length-value items in a message's control field.
 final class ContentItems {
 
   private static final int TARGET = 1;
@@ -48,7 +48,7 @@ final class ContentItems {
     items = Item.all(control);
   }
 
-  /** The message that a text replies to, or that a reaction or an edit changes. */
+  /// The message that a text replies to, or that a reaction or an edit changes.
   Optional<Hash> target() {
     return first(TARGET, Hash.LENGTH).map(ContentItems::hash);
   }
@@ -81,12 +81,12 @@ final class ContentItems {
         .flatMap(several -> Poll.parse(text, several == 1, event().orElse(null)));
   }
 
-  /** Returns item 15, if it makes this text an event. */
+  /// Returns item 15, if it makes this text an event.
   Optional<Item> eventItem(String text) {
     return first(TextFormat.EVENT_ITEM).filter(item -> TextFormat.isEvent(text, item));
   }
 
-  /** Returns item 17, if it makes this text an invitation to a call. */
+  /// Returns item 17, if it makes this text an invitation to a call.
   Optional<Item> callItem(String text) {
     return first(TextFormat.CALL_ITEM)
         .filter(item -> !isForwarded() && TextFormat.isCall(text, item));
@@ -99,7 +99,7 @@ final class ContentItems {
             new Poll.Event(Instant.ofEpochMilli(in.getLong()), Duration.ofMinutes(in.getInt())));
   }
 
-  /** Parses a response. The short form of a vote takes precedence. */
+  /// Parses a response. The short form of a vote takes precedence.
   Optional<Content.Response> response(Hash target) {
     return first(VOTE, VOTE_BYTES)
         .map(in -> shortResponse(target, in))
@@ -132,7 +132,7 @@ final class ContentItems {
         .withKeyboard(keyboard().orElse(null));
   }
 
-  /** Parses the keyboard, which is split over as many items as it needs. */
+  /// Parses the keyboard, which is split over as many items as it needs.
   private Optional<Keyboard> keyboard() {
     ByteArrayOutputStream joined = new ByteArrayOutputStream();
     items.stream()
@@ -141,10 +141,8 @@ final class ContentItems {
     return Keyboard.parse(joined.toByteArray());
   }
 
-  /**
-   * Parses the mentions, dropping those that are empty, exceed the text, split a character or
-   * overlap an earlier one.
-   */
+  /// Parses the mentions, dropping those that are empty, exceed the text, split a character or
+  /// overlap an earlier one.
   private List<Mention> mentions(String text) {
     List<ByteBuffer> values = all(MENTION, MENTION_BYTES, Markup.MAX_MENTIONS);
     if (values.isEmpty()) {
@@ -167,7 +165,7 @@ final class ContentItems {
     return mentions;
   }
 
-  /** For each offset in the UTF-8 of a text, the index in the string; -1 inside a character. */
+  /// For each offset in the UTF-8 of a text, the index in the string; -1 inside a character.
   private static int[] indexes(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     int[] indexes = new int[bytes.length + 1];
@@ -187,19 +185,14 @@ final class ContentItems {
     return items.stream().filter(item -> item.type() == type).findFirst();
   }
 
-  /**
-   * Returns the value of the first item of a type. Later items are ignored, even if the first is
-   * malformed.
-   */
+  /// Returns the value of the first item of a type. Later items are ignored, even if the first is
+  /// malformed.
   private Optional<ByteBuffer> first(int type, int length) {
     List<ByteBuffer> values = all(type, length, 1);
     return values.isEmpty() ? Optional.empty() : Optional.of(values.getFirst());
   }
 
-  /**
-   * Returns the values of the first {@code limit} items of a type, skipping those of the wrong
-   * length.
-   */
+  /// Returns the values of the first `limit` items of a type, skipping those of the wrong length.
   private List<ByteBuffer> all(int type, int length, int limit) {
     List<ByteBuffer> values = new ArrayList<>();
     int seen = 0;

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The type, text and control of a message. {@link Content} says what they mean. */
+/// The type, text and control of a message. [Content] says what they mean.
 @Stable
 public final class Draft {
 
@@ -38,27 +38,27 @@ public final class Draft {
     return new Draft(message.text(), message.type(), message.control(), directive);
   }
 
-  /** Creates a message of {@code type} without text. */
+  /// Creates a message of `type` without text.
   public static Draft control(int type, Bytes control) {
     return of("", type, control);
   }
 
-  /** Returns the text; may be empty if there is control. */
+  /// Returns the text; may be empty if there is control.
   public String text() {
     return text;
   }
 
-  /** Returns the {@code msg_type}; 0 for a regular message. */
+  /// Returns the `msg_type`; 0 for a regular message.
   public int type() {
     return type;
   }
 
-  /** Returns opaque bytes, empty for none. */
+  /// Returns opaque bytes, empty for none.
   public Bytes control() {
     return control;
   }
 
-  /** Returns the instructions for nodes, such as an expiry time. */
+  /// Returns the instructions for nodes, such as an expiry time.
   Directive directive() {
     return directive;
   }

@@ -5,10 +5,10 @@ import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.Message;
 import java.util.List;
 
-/** Handles the {@link Directive} of a {@link Draft}, which is not part of the stable API. */
+/// Handles the [Directive] of a [Draft], which is not part of the stable API.
 public final class Drafts {
 
-  /** The {@code erases} of a restore, which gives it the life cycle of a delete on the nodes. */
+  /// The `erases` of a restore, which gives it the life cycle of a delete on the nodes.
   private static final List<Hash> NO_MESSAGE = List.of(Hash.of(new byte[Hash.LENGTH]));
 
   private Drafts() {}
@@ -21,7 +21,7 @@ public final class Drafts {
     return new Draft(draft.text(), draft.type(), draft.control(), directive);
   }
 
-  /** Encodes a delete. It is never encrypted, so that nodes and all later readers can apply it. */
+  /// Encodes a delete. It is never encrypted, so that nodes and all later readers can apply it.
   public static Draft erasure(Content.Delete delete) {
     ContentItems items = new ContentItems();
     if (delete.isCopy()) {
@@ -31,10 +31,8 @@ public final class Drafts {
         "", Content.Type.DELETE.number(), items.encode(), Directive.erases(delete.targets()));
   }
 
-  /**
-   * Decodes a message with the directive {@code erases}. One that names a message is a delete,
-   * whatever its type, since nodes obey it.
-   */
+  /// Decodes a message with the directive `erases`. One that names a message is a delete, whatever
+  /// its type, since nodes obey it.
   public static Draft ofErasure(Message erasure) {
     if (erasure.type() == Content.Type.RESTORE.number()
         && erasure.directive().erases().equals(NO_MESSAGE)) {

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Detects names that look alike (homoglyphs). */
+/// Detects names that look alike (homoglyphs).
 public final class Homoglyphs {
 
-  /** Each entry is a Latin letter followed by the characters that look like it. */
+  /// Each entry is a Latin letter followed by the characters that look like it.
   private static final List<String> TWINS =
       List.of(
           "aаαɑ",
@@ -40,19 +40,17 @@ public final class Homoglyphs {
           "yуγүʏ",
           "zᴢ");
 
-  /**
-   * Matches the "(bot)" label. At the end of a name, {@link #of} has stripped the closing bracket.
-   */
+  /// Matches the "(bot)" label. At the end of a name, [#of] has stripped the closing bracket.
   private static final Pattern BOT = Pattern.compile("\\p{Ps}bot(\\p{Pe}|$)");
 
-  /** Marks, spaces, Unicode's default ignorable code points, and the blank Braille pattern. */
+  /// Marks, spaces, Unicode's default ignorable code points, and the blank Braille pattern.
   private static final String INVISIBLE =
       "[\\p{M}\\p{Cf}\\p{Z}\\s\\x{115F}\\x{1160}\\x{2065}\\x{2800}\\x{3164}\\x{FFA0}"
           + "\\x{FFF0}-\\x{FFF8}\\x{E0000}-\\x{E0FFF}]";
 
   private static final Map<Integer, String> LATIN = index(TWINS);
 
-  /** Capitals of other alphabets that look like Latin ones, although their lower case does not. */
+  /// Capitals of other alphabets that look like Latin ones, although their lower case does not.
   private static final Map<Integer, String> CAPITALS =
       index(
           List.of(
@@ -65,10 +63,8 @@ public final class Homoglyphs {
 
   private Homoglyphs() {}
 
-  /**
-   * Returns the form in which taken names are compared. A note or a symbol at the end makes no new
-   * name.
-   */
+  /// Returns the form in which taken names are compared. A note or a symbol at the end makes no new
+  /// name.
   public static String skeleton(String name) {
     return SUFFIX.matcher(of(name)).replaceFirst("");
   }
@@ -87,7 +83,7 @@ public final class Homoglyphs {
     return Map.copyOf(latin);
   }
 
-  /** Normalizes a name, so that names that look alike give the same string. */
+  /// Normalizes a name, so that names that look alike give the same string.
   public static String of(String name) {
     String visible =
         Normalizer.normalize(name, Form.NFKD)

@@ -12,14 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The format of an identity's content, shared by all clients: the user's public key for encrypted
- * messages, and items such as the name and the picture. A client keeps unknown items when it
- * publishes a new identity.
- */
+/// The format of an identity's content, shared by all clients: the user's public key for encrypted
+/// messages, and items such as the name and the picture. A client keeps unknown items when it
+/// publishes a new identity.
 public record IdentityBlob(List<Item> items) {
 
-  /** The length of an X-Wing public key. */
+  /// The length of an X-Wing public key.
   public static final int KEY_BYTES = 1_216;
 
   public static final int NAME_BYTES = 64;
@@ -35,15 +33,13 @@ public record IdentityBlob(List<Item> items) {
   private static final byte[] PREFIX = {(byte) 0xe2, (byte) 0xe1};
   private static final int FORM = 3;
 
-  /** The identity of a user who has neither a key nor a name. */
+  /// The identity of a user who has neither a key nor a name.
   public static final IdentityBlob EMPTY = new IdentityBlob(List.of());
 
-  /**
-   * A typed value in an identity.
-   *
-   * @param type below 128 for applications, 1 is the name, 2 the picture, 3 marks a bot; 128 is the
-   *     public key
-   */
+  /// A typed value in an identity.
+  ///
+  /// @param type below 128 for applications, 1 is the name, 2 the picture, 3 marks a bot; 128 is
+  ///   the public key
   public record Item(int type, Bytes value) {
 
     public Item {
@@ -56,7 +52,7 @@ public record IdentityBlob(List<Item> items) {
       return 2 + value.length();
     }
 
-    /** Reads consecutive items. An incomplete item at the end is ignored. */
+    /// Reads consecutive items. An incomplete item at the end is ignored.
     public static List<Item> all(Bytes encoded) {
       return all(ByteBuffer.wrap(encoded.view()), 1);
     }
@@ -74,7 +70,7 @@ public record IdentityBlob(List<Item> items) {
       return items;
     }
 
-    /** Encodes the item in its short form, with a one-byte length. */
+    /// Encodes the item in its short form, with a one-byte length.
     public Bytes encode() {
       if (value.length() > 255) {
         throw new MalformedException("item", "must have a length up to 255");
@@ -88,7 +84,7 @@ public record IdentityBlob(List<Item> items) {
     items = List.copyOf(items);
   }
 
-  /** Reads a blob; empty if it has another format. An incomplete item at the end is ignored. */
+  /// Reads a blob; empty if it has another format. An incomplete item at the end is ignored.
   public static Optional<IdentityBlob> parse(Bytes blob) {
     ByteBuffer in = ByteBuffer.wrap(blob.view());
     if (form(blob) == FORM) {
@@ -119,29 +115,25 @@ public record IdentityBlob(List<Item> items) {
     return Bytes.of(out.array());
   }
 
-  /** The public key to which others encrypt; empty if there is none of the right length. */
+  /// The public key to which others encrypt; empty if there is none of the right length.
   public Optional<Bytes> key() {
     return item(KEY).filter(key -> key.length() == KEY_BYTES);
   }
 
-  /**
-   * Returns a copy with this public key. A new key drops the passkeys, which wrap the old secret.
-   */
+  /// Returns a copy with this public key. A new key drops the passkeys, which wrap the old secret.
   public IdentityBlob withKey(Bytes publicKey) {
     boolean isSame = key().filter(publicKey::equals).isPresent();
     return (isSame ? this : withItem(PASSKEYS, Bytes.EMPTY)).withItem(KEY, publicKey);
   }
 
-  /** The value of the first item of a type. */
+  /// The value of the first item of a type.
   public Optional<Bytes> item(int type) {
     return items.stream().filter(item -> item.type() == type).map(Item::value).findFirst();
   }
 
-  /**
-   * Replaces the items of a type.
-   *
-   * @param value empty to remove them
-   */
+  /// Replaces the items of a type.
+  ///
+  /// @param value empty to remove them
   public IdentityBlob withItem(int type, Bytes value) {
     List<Item> changed = new ArrayList<>(items);
     changed.removeIf(item -> item.type() == type);
@@ -155,7 +147,7 @@ public record IdentityBlob(List<Item> items) {
     return blob;
   }
 
-  /** Returns a copy reduced to the name, if valid, and the bot flag. */
+  /// Returns a copy reduced to the name, if valid, and the bot flag.
   public IdentityBlob brief() {
     return (isBot() ? EMPTY.asBot() : EMPTY).withName(name().orElse(""));
   }
@@ -168,30 +160,28 @@ public record IdentityBlob(List<Item> items) {
     return withItem(BOT, Bytes.of(new byte[] {1}));
   }
 
-  /** Returns a copy with a bot's encoded menu of commands; an empty one removes it. */
+  /// Returns a copy with a bot's encoded menu of commands; an empty one removes it.
   public IdentityBlob withCommands(Bytes menu) {
     return withItem(COMMANDS, menu);
   }
 
-  /** The user's picture; empty if there is none, or if it is no {@link ProfilePicture}. */
+  /// The user's picture; empty if there is none, or if it is no [ProfilePicture].
   public Optional<byte[]> picture() {
     return item(PICTURE).flatMap(ProfilePicture::read);
   }
 
-  /** Returns a copy with another picture; an empty file removes the picture. */
+  /// Returns a copy with another picture; an empty file removes the picture.
   public IdentityBlob withPicture(byte[] file) {
     return withItem(PICTURE, ProfilePicture.prepare(file));
   }
 
-  /** Returns a copy with the picture of another identity, if that has a valid one. */
+  /// Returns a copy with the picture of another identity, if that has a valid one.
   public IdentityBlob withPictureOf(IdentityBlob other) {
     return withItem(PICTURE, other.picture().map(Bytes::of).orElse(Bytes.EMPTY));
   }
 
-  /**
-   * The name that the user has chosen; empty if it has control or invisible characters. A name
-   * proves nothing: anybody can choose the same one.
-   */
+  /// The name that the user has chosen; empty if it has control or invisible characters. A name
+  /// proves nothing: anybody can choose the same one.
   public Optional<String> name() {
     return item(NAME).flatMap(IdentityBlob::readName);
   }
@@ -205,17 +195,17 @@ public record IdentityBlob(List<Item> items) {
     }
   }
 
-  /** Returns a copy with another name; an empty string removes the name. */
+  /// Returns a copy with another name; an empty string removes the name.
   public IdentityBlob withName(String name) {
     return withItem(NAME, name.isBlank() ? Bytes.EMPTY : nameItem(name));
   }
 
-  /** Returns a copy that ends with the digest of its name, by which newcomers find taken names. */
+  /// Returns a copy that ends with the digest of its name, by which newcomers find taken names.
   public IdentityBlob withNameDigest() {
     return withItem(NAME_DIGEST, name().map(IdentityBlob::nameDigest).orElse(Bytes.EMPTY));
   }
 
-  /** Hashes the skeleton of a name, so that names that look alike have the same digest. */
+  /// Hashes the skeleton of a name, so that names that look alike have the same digest.
   public static Bytes nameDigest(String name) {
     return Bytes.of(
         Blake3.hash(Utf8.encode("parley/name/1\0" + Homoglyphs.skeleton(name), "name")));

@@ -16,12 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The buttons that a bot offers with a text. They are part of its {@link Markup}, so an edit
- * replaces them, and a forwarded copy has none.
- *
- * @param rows none in a reply keyboard that removes the previous one
- */
+/// The buttons that a bot offers with a text. They are part of its [Markup], so an edit replaces
+/// them, and a forwarded copy has none.
+///
+/// @param rows none in a reply keyboard that removes the previous one
 public record Keyboard(Kind kind, List<List<Button>> rows) {
 
   public static final int MAX_BYTES = 16 * 1024;
@@ -33,17 +31,17 @@ public record Keyboard(Kind kind, List<List<Button>> rows) {
 
   private static final Pattern WEB_URL = Pattern.compile("(?i)https?://[^\\s/]\\S*");
 
-  /** The kinds in the order of their numbers in the protocol. */
+  /// The kinds in the order of their numbers in the protocol.
   public enum Kind {
-    /** Callback and URL buttons below the text. */
+    /// Callback and URL buttons below the text.
     INLINE,
-    /** Buttons above the composer, each of which sends its label. */
+    /// Buttons above the composer, each of which sends its label.
     REPLY,
-    /** A reply keyboard that is hidden once the user has written. */
+    /// A reply keyboard that is hidden once the user has written.
     ONE_TIME_REPLY
   }
 
-  /** A button. An inline one has either callback data or a URL, and a reply button has neither. */
+  /// A button. An inline one has either callback data or a URL, and a reply button has neither.
   public record Button(String label, @Nullable String data, @Nullable String url) {
 
     public Button {
@@ -93,17 +91,17 @@ public record Keyboard(Kind kind, List<List<Button>> rows) {
     }
   }
 
-  /** Returns the keyboard of a text or an edit, which is not part of the stable API. */
+  /// Returns the keyboard of a text or an edit, which is not part of the stable API.
   public static @Nullable Keyboard in(Markup markup) {
     return markup.keyboard();
   }
 
-  /** Returns a copy of a markup with another keyboard, or without one. */
+  /// Returns a copy of a markup with another keyboard, or without one.
   public static Markup set(Markup markup, @Nullable Keyboard keyboard) {
     return markup.withKeyboard(keyboard);
   }
 
-  /** Returns the data of the callback buttons. */
+  /// Returns the data of the callback buttons.
   public List<String> callbackData() {
     return rows.stream().flatMap(List::stream).flatMap(one -> Stream.ofNullable(one.data)).toList();
   }
@@ -130,7 +128,7 @@ public record Keyboard(Kind kind, List<List<Button>> rows) {
     return button.url == null ? json : json.put("url", button.url);
   }
 
-  /** Parses a keyboard; empty if it is malformed, or of an unknown kind. */
+  /// Parses a keyboard; empty if it is malformed, or of an unknown kind.
   static Optional<Keyboard> parse(byte[] encoded) {
     int kind = encoded.length == 0 ? -1 : encoded[0];
     if (kind < 0 || kind >= Kind.values().length || encoded.length > 1 + MAX_BYTES) {

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The formatting and the mentions of a text. */
+/// The formatting and the mentions of a text.
 @Stable
 public final class Markup {
 
-  /** The maximum number of mentions in a message. Further ones stay plain text. */
+  /// The maximum number of mentions in a message. Further ones stay plain text.
   public static final int MAX_MENTIONS = 64;
 
-  /** Plain text. */
+  /// Plain text.
   public static final Markup NONE = new Markup(false, List.of(), null);
 
   private final boolean markdown;
@@ -43,7 +43,7 @@ public final class Markup {
     return new Markup(markdown, mentions, other);
   }
 
-  /** Returns whether a mention names this user, or everybody. */
+  /// Returns whether a mention names this user, or everybody.
   public boolean mentions(Address user) {
     return mentions.stream().anyMatch(mention -> mention.isAll() || mention.user().equals(user));
   }
@@ -52,7 +52,7 @@ public final class Markup {
     return markdown;
   }
 
-  /** Returns the mentions, ordered by their position in the text. */
+  /// Returns the mentions, ordered by their position in the text.
   public List<Mention> mentions() {
     return mentions;
   }

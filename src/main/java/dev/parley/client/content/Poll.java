@@ -18,10 +18,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A question with options. It is sent as a {@link Content.Text}, whose lines are the question and
- * the numbered options.
- */
+/// A question with options. It is sent as a [Content.Text], whose lines are the question and the
+/// numbered options.
 @Stable
 public final class Poll {
 
@@ -56,7 +54,7 @@ public final class Poll {
     this.event = event;
   }
 
-  /** The time of an event. */
+  /// The time of an event.
   public static final class Event {
 
     private static final long MAX_MINUTES = 525_600;
@@ -87,7 +85,7 @@ public final class Poll {
       return start;
     }
 
-    /** Returns the duration in whole minutes, up to a year; zero if the event has no end. */
+    /// Returns the duration in whole minutes, up to a year; zero if the event has no end.
     public Duration length() {
       return length;
     }
@@ -108,15 +106,13 @@ public final class Poll {
     }
   }
 
-  /**
-   * Creates a poll in which a vote chooses one option. Throws {@link MalformedException} if it is
-   * invalid.
-   */
+  /// Creates a poll in which a vote chooses one option. Throws [MalformedException] if it is
+  /// invalid.
   public static Poll of(String question, List<String> options) {
     return new Poll(question, options, false, null);
   }
 
-  /** Creates an event, to which people answer yes, maybe or no. */
+  /// Creates an event, to which people answer yes, maybe or no.
   public static Poll ofEvent(String title, Instant start, Duration length) {
     return new Poll(title, EVENT_ANSWERS, false, new Event(start, length));
   }
@@ -125,24 +121,19 @@ public final class Poll {
     return new Poll(question, options, mayChooseSeveral, event);
   }
 
-  /**
-   * Returns the options to show. Those of an event are yes, maybe and no, whatever its author
-   * wrote.
-   */
+  /// Returns the options to show. Those of an event are yes, maybe and no, whatever its author
+  /// wrote.
   public List<String> answers() {
     return event == null ? options : EVENT_ANSWERS;
   }
 
-  /** Returns whether a vote may choose exactly these option indexes. */
+  /// Returns whether a vote may choose exactly these option indexes.
   public boolean allows(Collection<Integer> chosen) {
     return chosen.stream().allMatch(option -> option >= 0 && option < options.size())
         && (several || chosen.size() <= 1);
   }
 
-  /**
-   * Returns the hash of the whole poll. A {@link Content.Vote} is valid only if it carries this
-   * hash.
-   */
+  /// Returns the hash of the whole poll. A [Content.Vote] is valid only if it carries this hash.
   public Hash hash() {
     byte[] words = text().getBytes(StandardCharsets.UTF_8);
     ByteBuffer input =
@@ -160,7 +151,7 @@ public final class Poll {
     return Hash.of(Blake3.hash(input.array(), 0, input.position()));
   }
 
-  /** Returns the poll as plain text, the fallback for clients without polls. */
+  /// Returns the poll as plain text, the fallback for clients without polls.
   public String text() {
     StringBuilder text = new StringBuilder(question);
     for (int i = 0; i < options.size(); i++) {
@@ -169,11 +160,9 @@ public final class Poll {
     return text.toString();
   }
 
-  /**
-   * Parses a poll from the lines of a text; empty if they are not a valid poll.
-   *
-   * @param event the event's time, which is dropped if the poll cannot be an event
-   */
+  /// Parses a poll from the lines of a text; empty if they are not a valid poll.
+  ///
+  /// @param event the event's time, which is dropped if the poll cannot be an event
   static Optional<Poll> parse(String text, boolean several, @Nullable Event event) {
     String[] lines = text.split("\n", MAX_OPTIONS + 2);
     List<String> options = new ArrayList<>();
@@ -208,22 +197,22 @@ public final class Poll {
         && words.getBytes(StandardCharsets.UTF_8).length <= MAX_LINE_BYTES;
   }
 
-  /** Returns the question: like each option, one line of 1 to 600 bytes. */
+  /// Returns the question: like each option, one line of 1 to 600 bytes.
   public String question() {
     return question;
   }
 
-  /** Returns the 2 to 12 options as the author wrote them; show the {@link #answers}. */
+  /// Returns the 2 to 12 options as the author wrote them; show the [#answers].
   public List<String> options() {
     return options;
   }
 
-  /** Returns whether a vote may choose more than one option. */
+  /// Returns whether a vote may choose more than one option.
   public boolean several() {
     return several;
   }
 
-  /** Returns the time of the event, if this poll is one. */
+  /// Returns the time of the event, if this poll is one.
   public @Nullable Event event() {
     return event;
   }

@@ -7,22 +7,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a text encodes. The web client draws every format but {@link #PLAIN} as a card, so both
- * clients must accept exactly the same texts. {@code vectors/content.json} has the boundary cases.
- */
+/// What a text encodes. The web client draws every format but [#PLAIN] as a card, so both clients
+/// must accept exactly the same texts. `vectors/content.json` has the boundary cases.
 public enum TextFormat {
   PLAIN,
   POLL,
-  /** An event with item 15, or a poll with a date. */
+  /// An event with item 15, or a poll with a date.
   EVENT,
-  /** An invitation to a call. */
+  /// An invitation to a call.
   CALL;
 
   static final int EVENT_ITEM = 15;
   static final int CALL_ITEM = 17;
 
-  /** The groups are the title, the time in words, the place and the description. */
+  /// The groups are the title, the time in words, the place and the description.
   private static final Pattern EVENT_TEXT =
       Pattern.compile("(?s)📅 ([^\n]++)\n([^\n]++)(?:\n([^\n]++))?(?:\n\n(.++))?");
 
@@ -35,7 +33,7 @@ public enum TextFormat {
 
   private static final int MAX_CALL_TEXT_BYTES = 100;
 
-  /** The video flag, the device id and the time. */
+  /// The video flag, the device id and the time.
   private static final int CALL_HEAD_BYTES = 1 + 16 + 6;
 
   private static final Pattern NODE = Pattern.compile("[A-Za-z0-9]+");
@@ -52,12 +50,12 @@ public enum TextFormat {
     return item.type() == EVENT_ITEM ? EVENT : CALL;
   }
 
-  /** Returns whether edits apply. They could otherwise change what people have responded to. */
+  /// Returns whether edits apply. They could otherwise change what people have responded to.
   public boolean isEditable() {
     return this == PLAIN;
   }
 
-  /** Returns whether the words of a text and its item 15 are a well-formed event. */
+  /// Returns whether the words of a text and its item 15 are a well-formed event.
   static boolean isEvent(String text, Item item) {
     ByteBuffer in = ByteBuffer.wrap(item.value().view());
     Matcher parts = EVENT_TEXT.matcher(text);
@@ -75,7 +73,7 @@ public enum TextFormat {
         && fits(parts.group(4), MAX_DESCRIPTION_BYTES);
   }
 
-  /** Returns whether the words of a text and its item 17 are a well-formed invitation. */
+  /// Returns whether the words of a text and its item 17 are a well-formed invitation.
   static boolean isCall(String text, Item item) {
     ByteBuffer in = ByteBuffer.wrap(item.value().view());
     return in.remaining() >= CALL_HEAD_BYTES

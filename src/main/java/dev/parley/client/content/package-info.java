@@ -1,7 +1,5 @@
-/**
- * The content of messages and identities, and its binary encoding. Nodes treat this content as
- * opaque.
- */
+/// The content of messages and identities, and its binary encoding. Nodes treat this content as
+/// opaque.
 @NullMarked
 package dev.parley.client.content;
 

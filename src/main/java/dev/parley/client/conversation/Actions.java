@@ -3,14 +3,12 @@ package dev.parley.client.conversation;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.TextFormat;
 
-/**
- * The actions that the user may perform on a message, by the rules that other clients enforce.
- *
- * @param react whether the user may react or, in a poll, vote
- */
+/// The actions that the user may perform on a message, by the rules that other clients enforce.
+///
+/// @param react whether the user may react or, in a poll, vote
 public record Actions(boolean react, boolean edit, boolean delete, boolean forward) {
 
-  /** An HLC timestamp later than all others. */
+  /// An HLC timestamp later than all others.
   static final long NOW = Long.MAX_VALUE;
 
   public static Actions of(Posted message, MessageView view, ChatFacts facts) {

@@ -12,15 +12,13 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The context in which a chat's display and permission rules are evaluated.
- *
- * @param self the local user
- * @param peer the other user of a dialog
- * @param group the group's state; while it is unknown, nobody is treated as an admin
- * @param blocked whether the local user has blocked any key of a person
- * @param wasRetired whether a key was retired before an HLC timestamp
- */
+/// The context in which a chat's display and permission rules are evaluated.
+///
+/// @param self the local user
+/// @param peer the other user of a dialog
+/// @param group the group's state; while it is unknown, nobody is treated as an admin
+/// @param blocked whether the local user has blocked any key of a person
+/// @param wasRetired whether a key was retired before an HLC timestamp
 public record ChatFacts(
     Address self,
     @Nullable Address peer,
@@ -67,10 +65,8 @@ public record ChatFacts(
     return roster.purges().covering(roster.chat(), id, author, ts);
   }
 
-  /**
-   * Whether a record counts, given the standing of its author: blocked, retired, purged or unknown
-   * to the roster. The checks of roles are with the rules of each type of content.
-   */
+  /// Whether a record counts, given the standing of its author: blocked, retired, purged or unknown
+  /// to the roster. The checks of roles are with the rules of each type of content.
   public boolean counts(Posted record) {
     return Arrays.stream(Circumstance.values()).noneMatch(one -> one.excludes(record, this));
   }
@@ -83,7 +79,7 @@ public record ChatFacts(
     return !purgesOf(record.id(), record.author(), record.ts()).isEmpty();
   }
 
-  /** Whether a user may take down the texts of another key, as an admin or as its current key. */
+  /// Whether a user may take down the texts of another key, as an admin or as its current key.
   boolean mayTakeDown(Address author) {
     return isAdminSince(self, Long.MAX_VALUE) || people().currentKey(author).equals(self);
   }
@@ -92,7 +88,7 @@ public record ChatFacts(
     return group != null && group.membership(user).roleAt(hlc) == Role.ADMIN;
   }
 
-  /** Whether a user is an admin now, and has been one since an HLC timestamp. */
+  /// Whether a user is an admin now, and has been one since an HLC timestamp.
   public boolean isAdminSince(Address user, long hlc) {
     return group != null
         && group.membership(user).grants().stream()
@@ -107,17 +103,15 @@ public record ChatFacts(
     return group == null ? isInDialog(user) : group.membership(user).roleAt(hlc) != null;
   }
 
-  /** Whether a user may post now, or was allowed to at an HLC timestamp. */
+  /// Whether a user may post now, or was allowed to at an HLC timestamp.
   public boolean mayWrite(Address user, long hlc) {
     return group == null
         ? peer == null || isInDialog(user)
         : group.membership(user).hasOrHad(group.requireGroup()::mayWrite, hlc);
   }
 
-  /**
-   * Like {@link #mayWrite}, but for reactions and responses, which the readers of a channel may
-   * also send.
-   */
+  /// Like [#mayWrite], but for reactions and responses, which the readers of a channel may also
+  /// send.
   public boolean mayRespond(Address user, long hlc) {
     return group == null
         ? mayWrite(user, hlc)

@@ -6,16 +6,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The disappearing-message timer that a client sets on the texts it sends to a chat. Zero means
- * off.
- */
+/// The disappearing-message timer that a client sets on the texts it sends to a chat. Zero means
+/// off.
 public final class ChatTimer {
 
-  /**
-   * How far in the future a timer message may be signed. A later one is deferred, since no other
-   * message could supersede it.
-   */
+  /// How far in the future a timer message may be signed. A later one is deferred, since no other
+  /// message could supersede it.
   private static final long MAX_AHEAD_MS = 10 * 60_000;
 
   private record Unit(String name, long seconds) {}
@@ -30,10 +26,8 @@ public final class ChatTimer {
 
   private ChatTimer() {}
 
-  /**
-   * Returns the message that sets a dialog's current timer. Devices keep it beyond the nodes'
-   * retention.
-   */
+  /// Returns the message that sets a dialog's current timer. Devices keep it beyond the nodes'
+  /// retention.
   public static Optional<Posted> latest(Collection<Posted> messages, long now) {
     return messages.stream()
         .filter(one ->
@@ -43,7 +37,7 @@ public final class ChatTimer {
         .max(Posted.BY_SIGNED_TIME);
   }
 
-  /** Formats a timer as "off", or in the largest exact unit, such as "90 minutes". */
+  /// Formats a timer as "off", or in the largest exact unit, such as "90 minutes".
   public static String describe(Duration timer) {
     long seconds = timer.toSeconds();
     if (seconds == 0) {
@@ -54,7 +48,7 @@ public final class ChatTimer {
     return count + " " + unit.name() + (count == 1 ? "" : "s");
   }
 
-  /** Describes a timer change as a phrase that follows the user's name. */
+  /// Describes a timer change as a phrase that follows the user's name.
   public static String describeChange(Duration timer) {
     return timer.isZero()
         ? "turned off disappearing messages"

@@ -2,24 +2,20 @@ package dev.parley.client.conversation;
 
 import dev.parley.client.content.Content;
 
-/**
- * What can keep a record from counting, whatever its author's role. The switches are exhaustive, so
- * a new circumstance or type of content does not compile until its rule is decided.
- */
+/// What can keep a record from counting, whatever its author's role. The switches are exhaustive,
+/// so a new circumstance or type of content does not compile until its rule is decided.
 enum Circumstance {
-  /** The reader has blocked a key of the author, and the chat is a group. */
+  /// The reader has blocked a key of the author, and the chat is a group.
   BLOCKED_IN_GROUP,
-  /** The record is dated after the key's retirement, so a thief has signed it. */
+  /// The record is dated after the key's retirement, so a thief has signed it.
   AFTER_RETIREMENT,
-  /** A purge or an account deletion covers the record. */
+  /// A purge or an account deletion covers the record.
   PURGED,
-  /**
-   * The group is listed, so that a node can add any key, and the roster has never admitted this
-   * one.
-   */
+  /// The group is listed, so that a node can add any key, and the roster has never admitted this
+  /// one.
   STRANGER;
 
-  /** Whether this circumstance applies to a record, and makes readers ignore it. */
+  /// Whether this circumstance applies to a record, and makes readers ignore it.
   boolean excludes(Posted record, ChatFacts facts) {
     return ignores(record.isText() ? Content.Type.TEXT : record.content().type())
         && holds(record, facts);

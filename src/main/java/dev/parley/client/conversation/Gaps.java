@@ -9,19 +9,17 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Detects missing messages, by the reference of each text to its author's previous one. */
+/// Detects missing messages, by the reference of each text to its author's previous one.
 public final class Gaps {
 
   private Gaps() {}
 
-  /**
-   * Returns the missing predecessor of a message. A client tries to fetch it before reporting a
-   * gap.
-   *
-   * @param has whether the device has stored a message of this chat, even an undecryptable or
-   *     erased one
-   * @param changes the changes that target a message
-   */
+  /// Returns the missing predecessor of a message. A client tries to fetch it before reporting a
+  /// gap.
+  ///
+  /// @param has whether the device has stored a message of this chat, even an undecryptable or
+  ///   erased one
+  /// @param changes the changes that target a message
   public static Optional<Content.Previous> before(
       Posted message,
       MessageView view,

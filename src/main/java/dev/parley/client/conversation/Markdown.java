@@ -10,15 +10,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The Markdown subset of messages. Its grammar is in {@code docs/protocol/conversation.md}.
- *
- * <p>The result is flat: a list of blocks, each a list of runs. There is no link syntax: a client
- * detects URLs in the text of a run, so a link always shows its target.
- */
+/// The Markdown subset of messages. Its grammar is in `docs/protocol/conversation.md`.
+///
+/// The result is flat: a list of blocks, each a list of runs. There is no link syntax: a client
+/// detects URLs in the text of a run, so a link always shows its target.
 public final class Markdown {
 
-  /** A text that would have more blocks and runs than this is shown as typed. */
+  /// A text that would have more blocks and runs than this is shown as typed.
   public static final int MAX_ELEMENTS = 500;
 
   public enum Kind {
@@ -35,52 +33,48 @@ public final class Markdown {
     CODE
   }
 
-  /**
-   * One or more whole lines. A blank line between two other blocks is a text without runs.
-   *
-   * @param label "•" or a number such as "2." for an item, the language for code, else empty
-   */
+  /// One or more whole lines. A blank line between two other blocks is a text without runs.
+  ///
+  /// @param label "•" or a number such as "2." for an item, the language for code, else empty
   public record Block(Kind kind, String label, List<Run> runs) {}
 
-  /**
-   * Text in one style. It may contain line breaks and control characters.
-   *
-   * @param mention the mention that covers exactly this text
-   */
+  /// Text in one style. It may contain line breaks and control characters.
+  ///
+  /// @param mention the mention that covers exactly this text
   public record Run(String text, Set<Style> styles, @Nullable Mention mention) {}
 
   private Markdown() {}
 
-  /** Parses a text as Markdown. Markers inside a mention are ordinary characters. */
+  /// Parses a text as Markdown. Markers inside a mention are ordinary characters.
   public static List<Block> parse(String text, List<Mention> mentions) {
     List<Block> blocks = new MarkdownParser(text, mentions).parse();
     int elements = blocks.stream().mapToInt(block -> 1 + block.runs().size()).sum();
     return elements <= MAX_ELEMENTS ? blocks : asTyped(text, mentions);
   }
 
-  /** Returns the blocks of a message: parsed if it is flagged as Markdown, otherwise verbatim. */
+  /// Returns the blocks of a message: parsed if it is flagged as Markdown, otherwise verbatim.
   public static List<Block> blocksOf(String text, Markup markup) {
     return markup.markdown() ? parse(text, markup.mentions()) : asTyped(text, markup.mentions());
   }
 
-  /** Whether parsing changes how the text is shown. Only then is it sent as Markdown. */
+  /// Whether parsing changes how the text is shown. Only then is it sent as Markdown.
   public static boolean isUsedIn(String text) {
     return !parse(text, List.of()).equals(asTyped(text, List.of()));
   }
 
-  /** The text without markers. Mentions stay as typed. */
+  /// The text without markers. Mentions stay as typed.
   public static String plain(String text, Markup markup) {
     return markup.markdown() ? join(parse(text, markup.mentions()), Run::text) : text;
   }
 
-  /** The text without markers, and with each mention replaced by what {@code label} returns. */
+  /// The text without markers, and with each mention replaced by what `label` returns.
   public static String plain(String text, Markup markup, Function<Mention, String> label) {
     return join(
         blocksOf(text, markup),
         run -> run.mention() == null ? run.text() : label.apply(run.mention()));
   }
 
-  /** The text with its markers, and with each mention replaced by what {@code label} returns. */
+  /// The text with its markers, and with each mention replaced by what `label` returns.
   public static String withLabels(String text, Markup markup, Function<Mention, String> label) {
     StringBuilder result = new StringBuilder();
     int from = 0;
@@ -91,9 +85,7 @@ public final class Markdown {
     return result.append(text, from, text.length()).toString();
   }
 
-  /**
-   * Returns a text without Markdown markers, and with each mention replaced by an address prefix.
-   */
+  /// Returns a text without Markdown markers, and with each mention replaced by an address prefix.
   public static Content.Text withAddresses(Content.Text content) {
     return flatten(content, run -> run.mention() == null ? run.text() : address(run.mention()));
   }

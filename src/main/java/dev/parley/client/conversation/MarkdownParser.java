@@ -13,13 +13,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses one Markdown text in linear time: it assigns styles to each character, and then collects
- * the runs.
- *
- * <p>Markers are recognized only at word boundaries. Removing them never alters a word or joins
- * two, so they cannot disguise a URL.
- */
+/// Parses one Markdown text in linear time: it assigns styles to each character, and then collects
+/// the runs.
+///
+/// Markers are recognized only at word boundaries. Removing them never alters a word or joins two,
+/// so they cannot disguise a URL.
 final class MarkdownParser {
 
   private static final String SPACES = " \t\r\n\u00a0\u3000";
@@ -27,10 +25,8 @@ final class MarkdownParser {
   private static final String BEFORE_WORD = MARKERS + "([{\"'“”„‘’‚«»¿¡";
   private static final String AFTER_WORD = MARKERS + ")]}\"'“”‘’«».,:;!?…。、，！？";
 
-  /**
-   * A single marker followed by one of these characters is literal: part of a glob, a comment or a
-   * smiley.
-   */
+  /// A single marker followed by one of these characters is literal: part of a glob, a comment or a
+  /// smiley.
   private static final String NOT_AFTER_SINGLE = "/.,:;)]}";
 
   private static final String DIGITS = "0123456789";
@@ -68,7 +64,7 @@ final class MarkdownParser {
   private final @Nullable Mention[] mentionAt;
   private final byte[] flags;
 
-  /** For each marker, where it was last opened in this line, or -1. */
+  /// For each marker, where it was last opened in this line, or -1.
   private final int[] opened = new int[Marker.values().length];
 
   private long steps;
@@ -90,7 +86,7 @@ final class MarkdownParser {
     }
   }
 
-  /** How often a character was read or flagged. */
+  /// How often a character was read or flagged.
   long steps() {
     return steps;
   }
@@ -153,7 +149,7 @@ final class MarkdownParser {
             == end;
   }
 
-  /** The start of the line that closes a code block, or of the line after the last. */
+  /// The start of the line that closes a code block, or of the line after the last.
   private int closingFence(int from) {
     int start = from;
     while (start <= text.length() && !isFence(start, lineEnd(start), 0)) {
@@ -162,7 +158,7 @@ final class MarkdownParser {
     return start;
   }
 
-  /** Where the text of a list item starts, or -1 if the line is not one. */
+  /// Where the text of a list item starts, or -1 if the line is not one.
   private int itemContent(int start, int end) {
     int digits = skip(DIGITS, start, Math.min(end, start + NUMBER_LENGTH));
     boolean labelled = digits > start ? at(digits) == '.' : is("-*", start);
@@ -214,7 +210,7 @@ final class MarkdownParser {
     }
   }
 
-  /** Flags the punctuation and markers with which each word starts and ends. */
+  /// Flags the punctuation and markers with which each word starts and ends.
   private void flagWordEdges(int start, int end) {
     for (int from = start, to; from < end; from = to + 1) {
       to = from;
@@ -240,11 +236,9 @@ final class MarkdownParser {
     }
   }
 
-  /**
-   * Reads the code that the backticks before {@code content} may open, and returns where to go on.
-   * The search stops at the next backticks of the same length, so no part of a line is searched
-   * more than once for each length.
-   */
+  /// Reads the code that the backticks before `content` may open, and returns where to go on. The
+  /// search stops at the next backticks of the same length, so no part of a line is searched more
+  /// than once for each length.
   private int code(int opener, int content, int end) {
     int length = content - opener;
     if (length > FENCE_LENGTH || !has(opener, STARTS_WORD) || is(SPACES, content)) {
@@ -311,7 +305,7 @@ final class MarkdownParser {
     return end;
   }
 
-  /** The first index from {@code start} that holds none of the characters, at most {@code end}. */
+  /// The first index from `start` that holds none of the characters, at most `end`.
   private int skip(String characters, int start, int end) {
     int index = start;
     while (index < end && is(characters, index)) {
@@ -324,10 +318,8 @@ final class MarkdownParser {
     return characters.indexOf(at(index)) >= 0;
   }
 
-  /**
-   * Returns the character at an index, treating mentions as capital letters and out-of-range
-   * indexes as line breaks.
-   */
+  /// Returns the character at an index, treating mentions as capital letters and out-of-range
+  /// indexes as line breaks.
   private char at(int index) {
     steps++;
     if (index < 0 || index >= text.length()) {

@@ -17,18 +17,16 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The displayed state of a message after applying its changes. Times are Unix milliseconds, 0 for
- * none.
- *
- * @param content the edited content with its valid mentions; an empty text unless the message is
- *     shown
- * @param admin the admin who hid or deleted the message
- * @param editedAt the signed time of the effective edit
- * @param mentionsUser whether another user's message mentions the reader
- * @param disappearsAt when the message's timer runs out
- * @param eraseAt when this view expires and must be recomputed, to erase the message
- */
+/// The displayed state of a message after applying its changes. Times are Unix milliseconds, 0 for
+/// none.
+///
+/// @param content the edited content with its valid mentions; an empty text unless the message is
+///   shown
+/// @param admin the admin who hid or deleted the message
+/// @param editedAt the signed time of the effective edit
+/// @param mentionsUser whether another user's message mentions the reader
+/// @param disappearsAt when the message's timer runs out
+/// @param eraseAt when this view expires and must be recomputed, to erase the message
 public record MessageView(
     State state,
     Content content,
@@ -40,34 +38,31 @@ public record MessageView(
     long disappearsAt,
     long eraseAt) {
 
-  /** How long a device keeps a text that was purged, or deleted by another key. */
+  /// How long a device keeps a text that was purged, or deleted by another key.
   public static final Duration ADMIN_DELAY = Duration.ofDays(7);
 
   private static final Content NOTHING = Content.Text.of("");
 
   public enum State {
     SHOWN,
-    /**
-     * Taken down, but not yet erased. The message reappears if the takedown is cancelled or undone.
-     */
+    /// Taken down, but not yet erased. The message reappears if the takedown is cancelled or
+    /// undone.
     HIDDEN,
-    /** A placeholder is shown instead of the message. */
+    /// A placeholder is shown instead of the message.
     DELETED,
-    /** The message has expired, and leaves no placeholder. */
+    /// The message has expired, and leaves no placeholder.
     DISAPPEARED
   }
 
-  /**
-   * Applies edits, deletes and other changes to a message, in time linear in their number.
-   *
-   * @param changes messages of the same chat, in any order; those with another target are ignored
-   */
+  /// Applies edits, deletes and other changes to a message, in time linear in their number.
+  ///
+  /// @param changes messages of the same chat, in any order; those with another target are ignored
   public static MessageView of(
       Posted message, Collection<Posted> changes, ChatFacts facts, long now) {
     return of(message, List.of(message.id()), changes, facts, now);
   }
 
-  /** Computes the view of a message with several attempts, any of whose ids a purge may name. */
+  /// Computes the view of a message with several attempts, any of whose ids a purge may name.
   public static MessageView of(
       Posted message, List<Hash> ids, Collection<Posted> changes, ChatFacts facts, long now) {
     if (!message.isText()) {
@@ -103,17 +98,15 @@ public record MessageView(
     return gone(State.HIDDEN, admin, disappearsAt, eraseAt);
   }
 
-  /**
-   * Returns the tombstone to store if the message must now be erased, along with its edits and
-   * reactions.
-   */
+  /// Returns the tombstone to store if the message must now be erased, along with its edits and
+  /// reactions.
   public Posted.@Nullable Erased erased() {
     return state == State.DELETED || state == State.DISAPPEARED
         ? new Posted.Erased(state == State.DISAPPEARED, admin, disappearsAt)
         : null;
   }
 
-  /** Returns who took a text down first; null if its author is among those who did. */
+  /// Returns who took a text down first; null if its author is among those who did.
   private static @Nullable Address adminAmong(
       List<Takedown> takedowns, Posted text, ChatFacts facts) {
     return takedowns.stream().anyMatch(one -> facts.people().isSamePerson(one.by(), text.author()))
@@ -121,12 +114,12 @@ public record MessageView(
         : Collections.min(takedowns, Takedown.BY_SIGNED_TIME).by();
   }
 
-  /** Whether a delete is authorized for a text, even one that is already erased. */
+  /// Whether a delete is authorized for a text, even one that is already erased.
   public static boolean deletes(Posted delete, Posted text, ChatFacts facts) {
     return !Deletes.of(text, facts).inForce(List.of(delete)).isEmpty();
   }
 
-  /** Whether new devices would show a deleted text, because purges cover all of its deletes. */
+  /// Whether new devices would show a deleted text, because purges cover all of its deletes.
   public static boolean hasLostItsDeletes(
       Posted text, Collection<Posted> changes, ChatFacts facts) {
     List<Posted> deletes = Deletes.of(text, facts).inForce(changes);
@@ -185,10 +178,8 @@ public record MessageView(
         disappearsAt);
   }
 
-  /**
-   * Returns the effective edit. An unencrypted edit of an encrypted text is ignored, since the
-   * result would appear to be encrypted.
-   */
+  /// Returns the effective edit. An unencrypted edit of an encrypted text is ignored, since the
+  /// result would appear to be encrypted.
   private static @Nullable Posted latestEdit(
       Posted message, Content.Text text, Collection<Posted> changes, ChatFacts facts) {
     Posted latest = null;

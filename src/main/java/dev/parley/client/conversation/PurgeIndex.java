@@ -13,10 +13,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Finds the purges and account deletions that cover a message. Purges of strangers are left out,
- * since a node could withhold a member's join. Immutable.
- */
+/// Finds the purges and account deletions that cover a message. Purges of strangers are left out,
+/// since a node could withhold a member's join. Immutable.
 public final class PurgeIndex {
 
   public static final PurgeIndex NONE = new PurgeIndex(List.of(), _ -> 0);
@@ -27,7 +25,7 @@ public final class PurgeIndex {
   private final Map<Hash, List<Entry>> byChat = new HashMap<>();
   private final Map<Address, List<Entry>> byAuthor = new HashMap<>();
 
-  /** Indexes purges, given the time at which this device first saw each. */
+  /// Indexes purges, given the time at which this device first saw each.
   public PurgeIndex(List<SignedPurge> purges, ToLongFunction<SignedPurge> receivedAt) {
     for (SignedPurge purge : purges) {
       Takedown takedown =
@@ -42,7 +40,7 @@ public final class PurgeIndex {
     keys.forEach(key -> index.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(entry));
   }
 
-  /** Returns the authors under the purges that this device first saw after a time. */
+  /// Returns the authors under the purges that this device first saw after a time.
   public Set<Address> authorsPurgedAfter(long timeMs) {
     return byAuthor.entrySet().stream()
         .filter(author ->

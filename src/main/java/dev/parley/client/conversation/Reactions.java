@@ -4,21 +4,21 @@ import dev.parley.base.Preview;
 import dev.parley.protocol.Address;
 import java.util.List;
 
-/** The reactions to one text. */
+/// The reactions to one text.
 @Preview
 public interface Reactions {
 
-  /** How many different emoji are shown. */
+  /// How many different emoji are shown.
   int MAX_EMOJI = 20;
 
-  /** How many people react with an emoji. */
+  /// How many people react with an emoji.
   interface Count {
 
     String emoji();
 
     int count();
 
-    /** Returns whether the user has reacted with this emoji. */
+    /// Returns whether the user has reacted with this emoji.
     boolean own();
   }
 
@@ -29,9 +29,9 @@ public interface Reactions {
     String emoji();
   }
 
-  /** Returns the most used emoji first; of two with one count, the one that was used first. */
+  /// Returns the most used emoji first; of two with one count, the one that was used first.
   List<Count> counts();
 
-  /** Returns each user's reaction, oldest first. */
+  /// Returns each user's reaction, oldest first.
   List<Reactor> reactors();
 }

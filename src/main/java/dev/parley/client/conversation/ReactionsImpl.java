@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 
-/** Implements {@link Reactions}. */
+/// Implements [Reactions].
 public record ReactionsImpl(List<Count> counts, List<Reactor> reactors) implements Reactions {
 
   static final Reactions NONE = new ReactionsImpl(List.of(), List.of());

@@ -16,10 +16,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Deduplicates retries. A text that had to be signed again is a repeat. It references its first
- * attempt, which a node may also have stored, so that readers show only one of them.
- */
+/// Deduplicates retries. A text that had to be signed again is a repeat. It references its first
+/// attempt, which a node may also have stored, so that readers show only one of them.
 public final class Repeats {
 
   private static final int ITEM = 9;
@@ -27,10 +25,8 @@ public final class Repeats {
 
   private Repeats() {}
 
-  /**
-   * A repeat's reference to its first attempt. Together with the author, it determines that
-   * attempt's id.
-   */
+  /// A repeat's reference to its first attempt. Together with the author, it determines that
+  /// attempt's id.
   public record Attempt(Hash digest, long ts) {
 
     public static Attempt of(Message record) {
@@ -42,7 +38,7 @@ public final class Repeats {
     }
   }
 
-  /** Adds the reference to its first attempt to a text. */
+  /// Adds the reference to its first attempt to a text.
   public static Draft naming(Attempt first, Draft text) {
     byte[] value =
         ByteBuffer.allocate(ITEM_BYTES).put(first.digest.view()).putLong(first.ts).array();
@@ -56,12 +52,10 @@ public final class Repeats {
         Draft.of(text.text(), text.type(), Bytes.of(control)), Drafts.directive(text));
   }
 
-  /**
-   * Returns the id of a repeat's first attempt. The id derives from the author, so nobody can claim
-   * to repeat another user's message.
-   *
-   * @param message the decrypted message
-   */
+  /// Returns the id of a repeat's first attempt. The id derives from the author, so nobody can
+  /// claim to repeat another user's message.
+  ///
+  /// @param message the decrypted message
   public static @Nullable Hash firstAttemptOf(Message message) {
     List<Item> items =
         message.type() == Content.Type.TEXT.number() ? Item.all(message.control()) : List.of();
@@ -79,7 +73,7 @@ public final class Repeats {
         .orElse(null);
   }
 
-  /** Whether two readable texts are equal, ignoring the fields that may differ between attempts. */
+  /// Whether two readable texts are equal, ignoring the fields that may differ between attempts.
   public static boolean haveSameContent(Posted one, Posted other) {
     return wordsOf(one).equals(wordsOf(other));
   }

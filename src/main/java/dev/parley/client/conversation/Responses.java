@@ -11,20 +11,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 
-/** The responses to one text: a last-write-wins register for each person, kind and sub-key. */
+/// The responses to one text: a last-write-wins register for each person, kind and sub-key.
 public final class Responses {
 
-  /**
-   * The maximum number of responses per author and target. Weekly responses reach it after more
-   * than nine years.
-   */
+  /// The maximum number of responses per author and target. Weekly responses reach it after more
+  /// than nine years.
   public static final int MAX_PER_AUTHOR = 512;
 
   private record Register(Address person, int kind, Bytes subKey) {}
 
   private Responses() {}
 
-  /** Returns a content as a general response, also if it is a vote. */
+  /// Returns a content as a general response, also if it is a vote.
   public static Optional<Content.Response> in(Content content) {
     return switch (content) {
       case Content.Vote vote -> Optional.of(vote.toResponse());
@@ -33,7 +31,7 @@ public final class Responses {
     };
   }
 
-  /** Returns the responses among one target's changes that no later one replaces, oldest first. */
+  /// Returns the responses among one target's changes that no later one replaces, oldest first.
   public static List<Posted> latest(Collection<Posted> changes, People people) {
     Map<Register, Posted> latest = new HashMap<>();
     for (Posted change : changes) {

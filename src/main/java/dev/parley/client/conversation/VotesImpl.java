@@ -8,16 +8,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Implements {@link Votes}. */
+/// Implements [Votes].
 record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Votes {
 
-  /** The empty tally of a message that is not a poll. */
+  /// The empty tally of a message that is not a poll.
   static final Votes NONE = new VotesImpl(List.of(), List.of());
 
-  /**
-   * Tallies a poll. An invalid vote still replaces its author's earlier one, and selects nothing. A
-   * device therefore needs only each user's latest vote, even before it has the poll.
-   */
+  /// Tallies a poll. An invalid vote still replaces its author's earlier one, and selects nothing.
+  /// A device therefore needs only each user's latest vote, even before it has the poll.
   static Votes of(Posted text, Poll poll, Collection<Posted> changes, ChatFacts facts) {
     List<Posted> applicable =
         changes.stream()
@@ -50,10 +48,8 @@ record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Vot
         || mayVote(facts, facts.people().currentKey(author)) && facts.wasMember(author, vote.hlc());
   }
 
-  /**
-   * Whether a key may vote. Only current members may, or a user who has returned with a new key
-   * would have two votes.
-   */
+  /// Whether a key may vote. Only current members may, or a user who has returned with a new key
+  /// would have two votes.
   private static boolean mayVote(ChatFacts facts, Address user) {
     return facts.isMember(user) && facts.mayRespond(user, Actions.NOW);
   }

@@ -9,13 +9,11 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The part of a chat that the user has deleted from their devices.
- *
- * @param upTo all messages up to this HLC timestamp are deleted
- * @param hasReturned whether the chat has reappeared in the list
- * @param singles later deleted messages, each as its HLC timestamp and author
- */
+/// The part of a chat that the user has deleted from their devices.
+///
+/// @param upTo all messages up to this HLC timestamp are deleted
+/// @param hasReturned whether the chat has reappeared in the list
+/// @param singles later deleted messages, each as its HLC timestamp and author
 record Deletion(long upTo, boolean hasReturned, NavigableSet<Bytes> singles) {
 
   private static final int MAX_SINGLES = 32;
@@ -39,7 +37,7 @@ record Deletion(long upTo, boolean hasReturned, NavigableSet<Bytes> singles) {
     return deletion;
   }
 
-  /** Merges a deletion entry into the earlier deletions of its chat. */
+  /// Merges a deletion entry into the earlier deletions of its chat.
   static Bytes effect(Bytes before, MapEntry entry) {
     // Ignores a timestamp in the future, which would irreversibly hide messages not yet written.
     if (entry.value().isEmpty()
@@ -58,7 +56,7 @@ record Deletion(long upTo, boolean hasReturned, NavigableSet<Bytes> singles) {
     return new Deletion(later.upTo, later.hasReturned, singles).encode();
   }
 
-  /** Whether a message is deleted. A null author matches any author. */
+  /// Whether a message is deleted. A null author matches any author.
   boolean covers(long hlc, @Nullable Address author) {
     return hlc <= upTo
         || singles.stream()

@@ -16,11 +16,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * This device's replica of the settings map, a last-write-wins CRDT shared by a user's devices.
- * Thread-safe, and several processes may use its store concurrently. The methods block; do not call
- * them on event loops.
- */
+/// This device's replica of the settings map, a last-write-wins CRDT shared by a user's devices.
+/// Thread-safe, and several processes may use its store concurrently. The methods block; do not
+/// call them on event loops.
 public final class DeviceMap {
 
   private final DeviceStore store;
@@ -31,7 +29,7 @@ public final class DeviceMap {
     this.store = store;
   }
 
-  /** Returns a snapshot of the settings. The same instance is returned until they change. */
+  /// Returns a snapshot of the settings. The same instance is returned until they change.
   public synchronized SharedSettings read() {
     Bytes stored = store.read();
     if (!stored.equals(lastRead)) {
@@ -41,20 +39,18 @@ public final class DeviceMap {
     return settings;
   }
 
-  /** Returns all entries, including tombstones and entries of unknown kinds. */
+  /// Returns all entries, including tombstones and entries of unknown kinds.
   public List<MapEntry> entries() {
     return read().state.rows.values().stream().map(MapState.Row::entry).toList();
   }
 
-  /**
-   * Merges entries. The winning ones take effect immediately, and are sent to the other devices
-   * later.
-   */
+  /// Merges entries. The winning ones take effect immediately, and are sent to the other devices
+  /// later.
   public void merge(Collection<MapEntry> entries, long nowMs) {
     change(state -> entries.forEach(entry -> state.merge(entry, 0, nowMs)));
   }
 
-  /** A chat that a device has found accepted; see {@link SharedSettings#isAccepted}. */
+  /// A chat that a device has found accepted; see [SharedSettings#isAccepted].
   public record Accepted(Recipient chat, long joined, long activityMs) {}
 
   public void addAccepted(Collection<Accepted> chats, long nowMs) {
@@ -72,9 +68,8 @@ public final class DeviceMap {
         nowMs);
   }
 
-  /**
-   * Records the message that set a dialog's timer, so that the timer outlives the nodes' retention.
-   */
+  /// Records the message that set a dialog's timer, so that the timer outlives the nodes'
+  /// retention.
   public void addTimer(Address peer, Posted message, long nowMs) {
     long seconds = ((Content.Timer) message.content()).duration().toSeconds();
     ByteBuffer value = ByteBuffer.allocate(EntryKind.TIMER_BYTES);
@@ -85,7 +80,7 @@ public final class DeviceMap {
         nowMs);
   }
 
-  /** Notes that a deleted chat has returned to the list. */
+  /// Notes that a deleted chat has returned to the list.
   public void addReturn(Recipient chat, SharedSettings seen, long nowMs) {
     MapState.Row row = requireNonNull(seen.state.row(EntryKind.DELETED, SharedSettings.key(chat)));
     Deletion deleted = Deletion.of(row.effect());
@@ -95,10 +90,8 @@ public final class DeviceMap {
         nowMs);
   }
 
-  /**
-   * Adds entries that the device has inferred. They have old timestamps, so they never override a
-   * later choice of the user.
-   */
+  /// Adds entries that the device has inferred. They have old timestamps, so they never override a
+  /// later choice of the user.
   private void addFound(List<MapEntry> entries, long nowMs) {
     try {
       if (!entries.isEmpty() && !read().state.knowsAll(entries, 0)) {
@@ -110,10 +103,8 @@ public final class DeviceMap {
     }
   }
 
-  /**
-   * Records that the user has accepted a successor key, which inherits the old key's nickname, mute
-   * and pin.
-   */
+  /// Records that the user has accepted a successor key, which inherits the old key's nickname,
+  /// mute and pin.
   public void addNewKey(Address old, Address next, long nowMs) {
     change(state -> {
       state.set(EntryKind.NEW_KEY, old, next, nowMs);

@@ -25,17 +25,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Changes the shared settings, and syncs them between the user's devices. Thread-safe.
- *
- * <p>A change takes effect locally at once. Its future completes after one attempt to send it, and
- * fails only if it could not be stored. {@link SharedSettings#hasUnsent Unsent} changes go out with
- * the next {@link #sync}. A failed sync is retried with backoff, except by a blocking client. A
- * chat client with an event stream syncs automatically.
- */
+/// Changes the shared settings, and syncs them between the user's devices. Thread-safe.
+///
+/// A change takes effect locally at once. Its future completes after one attempt to send it, and
+/// fails only if it could not be stored. [`Unsent`][SharedSettings#hasUnsent] changes go out with
+/// the next [#sync]. A failed sync is retried with backoff, except by a blocking client. A chat
+/// client with an event stream syncs automatically.
 public final class DevicesClient {
 
-  /** The minimum interval between background syncs. */
+  /// The minimum interval between background syncs.
   private static final long MIN_INTERVAL_MS = 5_000;
 
   private static final Backoff BACKOFF = new Backoff(1_000, 60_000);
@@ -51,9 +49,7 @@ public final class DevicesClient {
   private final AtomicBoolean isRetryScheduled = new AtomicBoolean();
   private volatile long lastRunMs;
 
-  /**
-   * @param apply called whenever the settings may have changed; a procedure blocks on its result
-   */
+  /// @param apply called whenever the settings may have changed; a procedure blocks on its result
   public DevicesClient(EncryptedClient client, DeviceMap map, Supplier<Future<?>> apply) {
     this.client = client.plain();
     this.procedures = this.client.procedures();
@@ -62,17 +58,15 @@ public final class DevicesClient {
     this.apply = apply;
   }
 
-  /** Returns the locally stored settings, without a request. */
+  /// Returns the locally stored settings, without a request.
   public Future<SharedSettings> settings() {
     return procedures.call(map::read);
   }
 
-  /**
-   * Reads the changes of the other devices, and sends those of this one. If there are none, it
-   * usually takes one request.
-   *
-   * @return fails with {@link MissingKeysException} if this device does not have the user's keys
-   */
+  /// Reads the changes of the other devices, and sends those of this one. If there are none, it
+  /// usually takes one request.
+  ///
+  /// @return fails with [MissingKeysException] if this device does not have the user's keys
   public Future<Void> sync() {
     return procedures.run(this::readAndSend);
   }
@@ -95,7 +89,7 @@ public final class DevicesClient {
     }
   }
 
-  /** Closing the client ends the pause, and no procedure starts afterwards. */
+  /// Closing the client ends the pause, and no procedure starts afterwards.
   private void scheduleRetry() {
     if (client.isBlocking() || !isRetryScheduled.compareAndSet(false, true)) {
       return;
@@ -109,7 +103,7 @@ public final class DevicesClient {
         });
   }
 
-  /** Syncs if something is unsent, or the last check was hours ago. Never fails. */
+  /// Syncs if something is unsent, or the last check was hours ago. Never fails.
   public Future<Void> syncIfDue() {
     return procedures.run(this::readAndSendIfDue).otherwiseEmpty();
   }
@@ -120,9 +114,7 @@ public final class DevicesClient {
     }
   }
 
-  /**
-   * Runs {@link #syncIfDue} in the background. It is throttled, so it may be called at any rate.
-   */
+  /// Runs [#syncIfDue] in the background. It is throttled, so it may be called at any rate.
   public void tick() {
     if (running.get() == 0 && Math.abs(nowMs() - lastRunMs) >= MIN_INTERVAL_MS) {
       lastRunMs = nowMs();
@@ -130,10 +122,8 @@ public final class DevicesClient {
     }
   }
 
-  /**
-   * Applies the settings changes in an event. Wait for the result, so that a new block already
-   * applies to the next event.
-   */
+  /// Applies the settings changes in an event. Wait for the result, so that a new block already
+  /// applies to the next event.
   public Future<Void> note(LiveEvent event) {
     return switch (event) {
       case NewMessageImpl arrived ->
@@ -146,22 +136,20 @@ public final class DevicesClient {
     };
   }
 
-  /** See {@code ChatClient.block}. */
+  /// See `ChatClient.block`.
   public Future<Void> setBlocked(Collection<Address> users, boolean isBlocked) {
     return change(state ->
         users.forEach(user ->
             state.set(EntryKind.BLOCKED, user, isBlocked ? EntryKind.YES : Bytes.EMPTY, nowMs())));
   }
 
-  /** Records whether the user has verified somebody's safety number. */
+  /// Records whether the user has verified somebody's safety number.
   public Future<Void> setVerified(Address user, boolean isVerified) {
     return change(state -> state.set(EntryKind.VERIFIED, user, nowIf(isVerified), nowMs()));
   }
 
-  /**
-   * Registers this device in the device list, unless it already has a name. The next sync sends the
-   * entry.
-   */
+  /// Registers this device in the device list, unless it already has a name. The next sync sends
+  /// the entry.
   public Future<Void> listThisDevice(String name) {
     return store(state -> {
       if (state.device.isEmpty()) {

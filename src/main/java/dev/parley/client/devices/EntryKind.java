@@ -6,10 +6,8 @@ import dev.parley.protocol.Hash;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/**
- * The kinds of shared settings entries and their valid values. The order defines their wire
- * numbers.
- */
+/// The kinds of shared settings entries and their valid values. The order defines their wire
+/// numbers.
 enum EntryKind {
   ACCEPTED,
   NAME,
@@ -35,10 +33,8 @@ enum EntryKind {
     return ordinal() + 1;
   }
 
-  /**
-   * Returns the effective value after an entry has won a merge. The old value stays if the entry is
-   * malformed, or tries to undo an irreversible change.
-   */
+  /// Returns the effective value after an entry has won a merge. The old value stays if the entry
+  /// is malformed, or tries to undo an irreversible change.
   static Bytes effect(Bytes before, MapEntry entry) {
     Bytes value = entry.value();
     if (entry.kind() < 1 || entry.kind() > ALL.size()) {
@@ -76,7 +72,7 @@ enum EntryKind {
     return u64(value) >= 0 && u64(value) <= MapEntry.LATEST;
   }
 
-  /** Reads the 64-bit number at the start of a value. */
+  /// Reads the 64-bit number at the start of a value.
   static long u64(Bytes value) {
     return ByteBuffer.wrap(value.view()).getLong();
   }

@@ -7,21 +7,17 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * An entry of the settings map that a user's devices share.
- *
- * @param time the last-write-wins timestamp, in Unix milliseconds
- * @param value empty for a tombstone
- */
+/// An entry of the settings map that a user's devices share.
+///
+/// @param time the last-write-wins timestamp, in Unix milliseconds
+/// @param value empty for a tombstone
 public record MapEntry(int kind, Bytes key, long time, Bytes value) {
 
-  /** The largest timestamp that an entry can have. */
+  /// The largest timestamp that an entry can have.
   static final long LATEST = (1L << 47) - 1;
 
-  /**
-   * How far in the future an entry may be dated. Later entries are ignored, since no change could
-   * supersede them.
-   */
+  /// How far in the future an entry may be dated. Later entries are ignored, since no change could
+  /// supersede them.
   static final long AHEAD_MS = 10 * 60_000;
 
   private static final int MAX_VALUE_BYTES = 1_024;
@@ -42,7 +38,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
     value = Bytes.of(value.view());
   }
 
-  /** Returns the entry's kind and key as one id. Entries with the same id replace each other. */
+  /// Returns the entry's kind and key as one id. Entries with the same id replace each other.
   Bytes id() {
     return id(kind, key);
   }
@@ -76,14 +72,14 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
     return Bytes.of(bytes);
   }
 
-  /** The {@code control} of a message with these entries. */
+  /// The `control` of a message with these entries.
   public static Bytes encode(List<MapEntry> entries) {
     ByteBuffer out = ByteBuffer.allocate(entries.stream().mapToInt(MapEntry::size).sum());
     entries.forEach(entry -> entry.write(out));
     return Bytes.of(out.array());
   }
 
-  /** Decodes entries; throws {@link MalformedException} if one is truncated or exceeds a limit. */
+  /// Decodes entries; throws [MalformedException] if one is truncated or exceeds a limit.
   public static List<MapEntry> decode(Bytes control) {
     List<MapEntry> entries = new ArrayList<>();
     try {
@@ -96,7 +92,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
     return entries;
   }
 
-  /** Returns the valid entries of a message with the given signed time. */
+  /// Returns the valid entries of a message with the given signed time.
   static List<MapEntry> in(String text, Bytes control, long ts) {
     try {
       return text.isEmpty()
@@ -107,7 +103,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
     }
   }
 
-  /** Splits entries into groups that fit into one message each. */
+  /// Splits entries into groups that fit into one message each.
   public static List<List<MapEntry>> inMessages(List<MapEntry> entries) {
     List<List<MapEntry>> groups = new ArrayList<>();
     int size = MAX_MESSAGE_BYTES;

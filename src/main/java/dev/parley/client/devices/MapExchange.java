@@ -19,38 +19,30 @@ import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Message;
 import java.util.List;
 
-/**
- * Replicates the shared settings through messages in the user's own dialog. Thread-safe. Runs may
- * overlap, even across processes, since merging an entry is idempotent.
- */
+/// Replicates the shared settings through messages in the user's own dialog. Thread-safe. Runs may
+/// overlap, even across processes, since merging an entry is idempotent.
 final class MapExchange {
 
   private static final int PAGE = 200;
 
-  /** Bounds the pagination, since a malicious node could return pages forever. */
+  /// Bounds the pagination, since a malicious node could return pages forever.
   private static final int MAX_PAGES = 500;
 
-  /**
-   * How far a read overlaps the previous one, since the node may have synced older messages from a
-   * peer meanwhile.
-   */
+  /// How far a read overlaps the previous one, since the node may have synced older messages from a
+  /// peer meanwhile.
   private static final long LONG_OVERLAP_MS = 7 * Hlc.DAY_MS;
 
   private static final long SHORT_OVERLAP_MS = 10_000;
 
-  /** How often to read with the long overlap, and to check the age of what was sent. */
+  /// How often to read with the long overlap, and to check the age of what was sent.
   private static final long CHECK_MS = Hlc.DAY_MS / 4;
 
-  /**
-   * How far ahead of the clock a message may be signed. It must be signed after its latest entry,
-   * but nodes reject times far in the future.
-   */
+  /// How far ahead of the clock a message may be signed. It must be signed after its latest entry,
+  /// but nodes reject times far in the future.
   private static final long SIGN_AHEAD_MS = 10_000;
 
-  /**
-   * The least time between two messages with nothing but timers. The other user of a dialog can
-   * change its timer at will, and must not make this device sign a message each time.
-   */
+  /// The least time between two messages with nothing but timers. The other user of a dialog can
+  /// change its timer at will, and must not make this device sign a message each time.
   private static final long TIMERS_INTERVAL_MS = 10 * 60_000;
 
   private final EncryptedClient client;
@@ -67,7 +59,7 @@ final class MapExchange {
     this.dialog = new Recipient.Peer(plain.address());
   }
 
-  /** Whether there is something to send, or it is time for a check. */
+  /// Whether there is something to send, or it is time for a check.
   boolean isDue() {
     SharedSettings settings = map.read();
     return hasEntriesToSend(settings.state)
@@ -93,12 +85,12 @@ final class MapExchange {
     return !client.currentKey().equals(state.readWith);
   }
 
-  /** Makes the next read look far back, since events may have been missed. */
+  /// Makes the next read look far back, since events may have been missed.
   void askForCheck() {
     mayHaveMissed = true;
   }
 
-  /** Fetches and merges the entries sent since the last read. */
+  /// Fetches and merges the entries sent since the last read.
   void read() {
     requireReady(await(client.keys().status()));
     MapState state = stateForCurrentSecret();
@@ -115,10 +107,8 @@ final class MapExchange {
     }
   }
 
-  /**
-   * Returns the sync state, reset if the user's secret has changed: entries encrypted with the old
-   * secret are ignored, so everything must be read and sent again.
-   */
+  /// Returns the sync state, reset if the user's secret has changed: entries encrypted with the old
+  /// secret are ignored, so everything must be read and sent again.
   private MapState stateForCurrentSecret() {
     Bytes key = client.currentKey();
     if (!key.isEmpty() && !key.equals(map.read().state.readWith)) {
@@ -153,10 +143,8 @@ final class MapExchange {
         .orElse(0);
   }
 
-  /**
-   * Whether all entries must be sent again, because their messages have reached half of the
-   * retention, or may have been purged.
-   */
+  /// Whether all entries must be sent again, because their messages have reached half of the
+  /// retention, or may have been purged.
   private boolean mustSendAll(long oldestSent, boolean hasSeenMessages) {
     if (oldestSent == 0) {
       return false;
@@ -170,7 +158,7 @@ final class MapExchange {
         && await(plain.messages(dialog, MessageFilter.latest(1))).messages().isEmpty();
   }
 
-  /** Merges the messages since a time, and returns the newest HLC timestamp seen, or 0. */
+  /// Merges the messages since a time, and returns the newest HLC timestamp seen, or 0.
   private long readFrom(long fromMs) {
     long newest =
         readPages(MessageFilter.latest(PAGE).withTimeRange(Math.max(0, fromMs), Long.MAX_VALUE));
@@ -192,7 +180,7 @@ final class MapExchange {
     return newest;
   }
 
-  /** Decrypts messages, and merges the entries of the valid ones. */
+  /// Decrypts messages, and merges the entries of the valid ones.
   void take(List<Message> records) {
     Hash own = dialog.chat(plain.address());
     List<Message> sealed =
@@ -237,7 +225,7 @@ final class MapExchange {
     return read.record().signed().originTs();
   }
 
-  /** Sends the entries that were never sent. */
+  /// Sends the entries that were never sent.
   void send() {
     List<MapEntry> entries = unsent();
     if (!entries.isEmpty()) {
@@ -268,7 +256,7 @@ final class MapExchange {
         .toList();
   }
 
-  /** Corrects an entry that was made while this device's clock was far ahead. */
+  /// Corrects an entry that was made while this device's clock was far ahead.
   private static MapState.Row withPossibleTime(MapState.Row row, long nowMs) {
     MapEntry entry = row.entry();
     return row.sent() == 0 && entry.time() > nowMs + MapEntry.AHEAD_MS

@@ -8,20 +8,18 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The content of a {@link DeviceMap}. It may be mutated only within {@link DeviceMap#change}. */
+/// The content of a [DeviceMap]. It may be mutated only within [DeviceMap#change].
 final class MapState {
 
   private static final int MAX_ENTRIES = 100_000;
 
-  /** The size limit for merging entries, which leaves room for local changes. */
+  /// The size limit for merging entries, which leaves room for local changes.
   private static final int MAX_BYTES = 7 * 1024 * 1024;
 
-  /**
-   * An entry with its sync state.
-   *
-   * @param sent the signed time of the newest message that carried the entry; 0 if it is unsent
-   * @param effect the effective value; see {@link EntryKind#effect}
-   */
+  /// An entry with its sync state.
+  ///
+  /// @param sent the signed time of the newest message that carried the entry; 0 if it is unsent
+  /// @param effect the effective value; see [EntryKind#effect]
   record Row(MapEntry entry, long sent, Bytes effect) {
 
     private int size() {
@@ -31,21 +29,21 @@ final class MapState {
 
   final NavigableMap<Bytes, Row> rows = new TreeMap<>();
 
-  /** The key and the value of this device's entry; empty while it is not in the list. */
+  /// The key and the value of this device's entry; empty while it is not in the list.
   Bytes deviceId = Bytes.EMPTY;
 
   Bytes device = Bytes.EMPTY;
 
-  /** Unused, but the stored format has a place for it. */
+  /// Unused, but the stored format has a place for it.
   Bytes noticed = Bytes.EMPTY;
 
-  /** The digest of the user's encryption key when the own dialog was last read; initially empty. */
+  /// The digest of the user's encryption key when the own dialog was last read; initially empty.
   Bytes readWith = Bytes.EMPTY;
 
-  /** When the own dialog was last read with a long overlap. */
+  /// When the own dialog was last read with a long overlap.
   long checkedMs;
 
-  /** The HLC timestamp up to which the user's own dialog has been read. */
+  /// The HLC timestamp up to which the user's own dialog has been read.
   long readTo;
 
   private int rowBytes;
@@ -54,13 +52,13 @@ final class MapState {
     return rows.get(MapEntry.id(kind.number(), key));
   }
 
-  /** Returns the effective value of an entry; empty if it is unset. */
+  /// Returns the effective value of an entry; empty if it is unset.
   Bytes value(EntryKind kind, Bytes key) {
     Row row = row(kind, key);
     return row == null ? Bytes.EMPTY : row.effect;
   }
 
-  /** The rows of a kind that have a value. */
+  /// The rows of a kind that have a value.
   List<Row> rows(EntryKind kind) {
     List<Row> found = new ArrayList<>();
     for (Row row :
@@ -75,7 +73,7 @@ final class MapState {
     return found;
   }
 
-  /** Whether merging these entries would change nothing. */
+  /// Whether merging these entries would change nothing.
   boolean knowsAll(List<MapEntry> entries, long sent) {
     for (MapEntry entry : entries) {
       Row old = rows.get(entry.id());
@@ -88,7 +86,7 @@ final class MapState {
     return true;
   }
 
-  /** Merges an entry if it wins by last-write-wins, and the size limits allow it. */
+  /// Merges an entry if it wins by last-write-wins, and the size limits allow it.
   void merge(MapEntry entry, long sent, long nowMs) {
     Row old = rows.get(entry.id());
     if (entry.time() > nowMs + MapEntry.AHEAD_MS || old == null && rows.size() >= MAX_ENTRIES) {
@@ -105,10 +103,8 @@ final class MapState {
     }
   }
 
-  /**
-   * Applies a change by the user. It gets a new timestamp even if the value is unchanged, to
-   * supersede concurrent changes from other devices.
-   */
+  /// Applies a change by the user. It gets a new timestamp even if the value is unchanged, to
+  /// supersede concurrent changes from other devices.
   void set(EntryKind kind, Bytes key, Bytes value, long nowMs) {
     Row old = row(kind, key);
     long time = old == null ? nowMs : Math.max(nowMs, old.entry.time() + 1);

@@ -1,7 +1,5 @@
-/**
- * Replicates settings such as contacts, blocks and mutes between the devices of one user. The
- * protocol page "Multi-device sync" specifies the format.
- */
+/// Replicates settings such as contacts, blocks and mutes between the devices of one user. The
+/// protocol page "Multi-device sync" specifies the format.
 @NullMarked
 package dev.parley.client.devices;
 

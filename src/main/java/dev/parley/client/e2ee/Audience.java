@@ -21,22 +21,20 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The users who may read a chat's new messages, derived from signed ops and identities. A chat key
- * is bound to a hash of this state, so a change of it forces a key rotation.
- *
- * @param readers a dialog's users or a group's members, except those no longer in the network
- * @param hasStrangers whether a listed group has members who are unknown to the roster or await
- *     approval. They are not readers.
- * @param admins the readers who are admins of a channel; empty in other chats
- * @param removals see {@link Removals}; empty in a dialog
- * @param knownOps the removals, and all stored ops whose ancestors are complete
- * @param state the hash to which unshared keys are bound; unknown in a dialog while a public key is
- *     missing
- * @param sharedState the hash to which a group's shared keys are bound, which joins do not change
- * @param hasHistory whether new members see earlier messages
- * @param timer a group's disappearing-message timer; zero if it is off, and in a dialog
- */
+/// The users who may read a chat's new messages, derived from signed ops and identities. A chat key
+/// is bound to a hash of this state, so a change of it forces a key rotation.
+///
+/// @param readers a dialog's users or a group's members, except those no longer in the network
+/// @param hasStrangers whether a listed group has members who are unknown to the roster or await
+///   approval. They are not readers.
+/// @param admins the readers who are admins of a channel; empty in other chats
+/// @param removals see [Removals]; empty in a dialog
+/// @param knownOps the removals, and all stored ops whose ancestors are complete
+/// @param state the hash to which unshared keys are bound; unknown in a dialog while a public key
+///   is missing
+/// @param sharedState the hash to which a group's shared keys are bound, which joins do not change
+/// @param hasHistory whether new members see earlier messages
+/// @param timer a group's disappearing-message timer; zero if it is off, and in a dialog
 record Audience(
     Hash chat,
     NavigableSet<Address> readers,
@@ -51,9 +49,7 @@ record Audience(
 
   private static final String STATE = "parley/state/1";
 
-  /**
-   * @param publicKeys the known public keys of the two users
-   */
+  /// @param publicKeys the known public keys of the two users
   static Audience ofDialog(
       Address one, Address other, Map<Address, Bytes> publicKeys, Roster roster) {
     NavigableSet<Address> users = new TreeSet<>(List.of(one, other));
@@ -126,12 +122,12 @@ record Audience(
     return key.state().equals(state(key.isShared()));
   }
 
-  /** Whether a user may encrypt with a key on the evidence that this author has used it. */
+  /// Whether a user may encrypt with a key on the evidence that this author has used it.
   boolean trusts(Address user, Address author) {
     return (admins.contains(user) ? admins : readers).contains(author);
   }
 
-  /** Returns the ops that are not stored locally, or have missing ancestors. */
+  /// Returns the ops that are not stored locally, or have missing ancestors.
   List<Hash> unknown(List<Hash> ops) {
     return ops.stream().filter(op -> !knownOps.contains(op)).distinct().toList();
   }

@@ -23,11 +23,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Computes and caches the {@link Audience} of chats. Sends use optimistic concurrency control: if
- * the node reports that the cached audience is stale, it is refreshed and the send is retried.
- * Thread-safe.
- */
+/// Computes and caches the [Audience] of chats. Sends use optimistic concurrency control: if the
+/// node reports that the cached audience is stale, it is refreshed and the send is retried.
+/// Thread-safe.
 final class Audiences {
 
   private static final int CACHED = 256;
@@ -44,14 +42,12 @@ final class Audiences {
   private final Map<Hash, Computed> computed =
       Collections.synchronizedMap(new BoundedMap<>(CACHED));
 
-  /**
-   * A chat to write to.
-   *
-   * @param conditions make the node refuse a message if the audience is out of date
-   */
+  /// A chat to write to.
+  ///
+  /// @param conditions make the node refuse a message if the audience is out of date
   record Destination(Recipient to, Audience audience, SendConditions conditions) {
 
-    /** Adds the precondition that the node has the grant of the message's key. */
+    /// Adds the precondition that the node has the grant of the message's key.
     SendConditions needing(@Nullable Hash grant) {
       return new SendConditions(
           conditions.opsCursor(), conditions.rosterCursor(), conditions.identities(), grant);
@@ -75,10 +71,8 @@ final class Audiences {
     this.roster = roster;
   }
 
-  /**
-   * Returns the audience, cached for up to a minute. Fetches the peer's public key if it is
-   * unknown.
-   */
+  /// Returns the audience, cached for up to a minute. Fetches the peer's public key if it is
+  /// unknown.
   Audience forReading(Recipient chat) {
     if (!(chat instanceof Recipient.Peer peer)) {
       return groupForReading(chat.chat(client.address()));
@@ -96,10 +90,8 @@ final class Audiences {
     }
   }
 
-  /**
-   * Returns a group's audience. A member unknown to the roster may just have joined, so the roster
-   * is then read again after each change of the group.
-   */
+  /// Returns a group's audience. A member unknown to the roster may just have joined, so the roster
+  /// is then read again after each change of the group.
   private Audience groupForReading(Hash chat) {
     VerifiedGroup group = groups.find(chat);
     Computed before = computed.get(chat);
@@ -119,10 +111,8 @@ final class Audiences {
         || !contact.hasKey() && contact.hasFreshName(client.nowMs());
   }
 
-  /**
-   * Runs an attempt to write, and runs it again with the new audience whenever the node refuses it
-   * with {@code moved_on}. While nothing has changed, it makes no request of its own.
-   */
+  /// Runs an attempt to write, and runs it again with the new audience whenever the node refuses it
+  /// with `moved_on`. While nothing has changed, it makes no request of its own.
   <T> T write(Recipient to, Function<Destination, T> attempt) {
     for (int refusals = 0; ; refusals++) {
       try {
@@ -137,7 +127,7 @@ final class Audiences {
     }
   }
 
-  /** Returns the failed preconditions of a {@code moved_on} error; empty for any other failure. */
+  /// Returns the failed preconditions of a `moved_on` error; empty for any other failure.
   static List<Object> changed(Throwable failure) {
     Throwable last = failure instanceof UnconfirmedException ? failure.getCause() : failure;
     return last instanceof ApiException refusal
@@ -162,10 +152,8 @@ final class Audiences {
     }
   }
 
-  /**
-   * Returns the audience and preconditions for a send. Fails if this device is missing the user's
-   * secret, or if the user or a dialog's peer is not a reader.
-   */
+  /// Returns the audience and preconditions for a send. Fails if this device is missing the user's
+  /// secret, or if the user or a dialog's peer is not a reader.
   Destination destination(Recipient to) {
     KeyStatus status = await(keys.status());
     if (device.state().currentSecret().isEmpty()) {
@@ -207,10 +195,8 @@ final class Audiences {
     return found;
   }
 
-  /**
-   * Builds a dialog's destination from the cache. The identity versions are read before the keys,
-   * so that a concurrent identity update fails the precondition.
-   */
+  /// Builds a dialog's destination from the cache. The identity versions are read before the keys,
+  /// so that a concurrent identity update fails the precondition.
   private Destination knownDialog(Recipient.Peer to, Roster network) {
     SendConditions conditions =
         new SendConditions(

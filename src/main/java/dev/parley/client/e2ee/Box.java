@@ -11,7 +11,7 @@ import org.bouncycastle.crypto.InvalidCipherTextException;
 import org.bouncycastle.crypto.hpke.HPKE;
 import org.bouncycastle.crypto.hpke.HPKEContextWithEncapsulation;
 
-/** Encrypts to a public key: HPKE (RFC 9180) with X-Wing, HKDF-SHA256 and ChaCha20-Poly1305. */
+/// Encrypts to a public key: HPKE (RFC 9180) with X-Wing, HKDF-SHA256 and ChaCha20-Poly1305.
 final class Box {
 
   private static final int ENCAPSULATION_BYTES = 1_120;
@@ -19,7 +19,7 @@ final class Box {
 
   private Box() {}
 
-  /** Derives the key pair from a 32-byte private key. */
+  /// Derives the key pair from a 32-byte private key.
   static AsymmetricCipherKeyPair keyPair(byte[] privateKey) {
     return hpke().deserializePrivateKey(privateKey, null);
   }
@@ -28,7 +28,7 @@ final class Box {
     return Bytes.of(hpke().serializePublicKey(pair.getPublic()));
   }
 
-  /** Encrypts to a public key; empty if HPKE rejects that key. */
+  /// Encrypts to a public key; empty if HPKE rejects that key.
   static Optional<Bytes> seal(Bytes publicKey, Bytes info, byte[] text) {
     try {
       HPKE hpke = hpke();
@@ -46,10 +46,8 @@ final class Box {
     }
   }
 
-  /**
-   * Decrypts a box; throws {@link MalformedException} unless it was encrypted for this key and HPKE
-   * info.
-   */
+  /// Decrypts a box; throws [MalformedException] unless it was encrypted for this key and HPKE
+  /// info.
   static Bytes open(AsymmetricCipherKeyPair own, Bytes info, Bytes box) {
     ByteReader in = new ByteReader(box);
     byte[] encapsulation = in.bytes(ENCAPSULATION_BYTES).view();
@@ -68,7 +66,7 @@ final class Box {
     return hpke(HPKE.kem_X_WING);
   }
 
-  /** Another exception than Bouncy Castle's, which callers would take for a rejected key. */
+  /// Another exception than Bouncy Castle's, which callers would take for a rejected key.
   static HPKE hpke(short kem) {
     try {
       return new HPKE(HPKE.mode_base, kem, HPKE.kdf_HKDF_SHA256, HPKE.aead_CHACHA20_POLY1305);

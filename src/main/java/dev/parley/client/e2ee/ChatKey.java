@@ -9,11 +9,9 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
 import java.util.Optional;
 
-/**
- * The symmetric key with which all members of a chat encrypt messages while it is current. It is
- * bound to the {@link Audience#state} for which it was created. Its public id is a key commitment,
- * so one message cannot decrypt to different texts for different readers.
- */
+/// The symmetric key with which all members of a chat encrypt messages while it is current. It is
+/// bound to the [Audience#state] for which it was created. Its public id is a key commitment, so
+/// one message cannot decrypt to different texts for different readers.
 final class ChatKey {
 
   static final int BYTES = 73;
@@ -33,7 +31,7 @@ final class ChatKey {
     this.shared = in.u8();
   }
 
-  /** Parses a key; empty if it is malformed. */
+  /// Parses a key; empty if it is malformed.
   static Optional<ChatKey> parse(Bytes bytes) {
     return Optional.of(bytes)
         .filter(all -> all.length() == BYTES)
@@ -69,12 +67,12 @@ final class ChatKey {
     return createdMs;
   }
 
-  /** Whether this key may be granted to later members, while the group's history is on. */
+  /// Whether this key may be granted to later members, while the group's history is on.
   boolean isShared() {
     return shared == 1;
   }
 
-  /** Hides the key, so that a log never contains it. */
+  /// Hides the key, so that a log never contains it.
   @Override
   public String toString() {
     return "ChatKey";

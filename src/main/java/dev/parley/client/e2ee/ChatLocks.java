@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** A fair lock for each chat: its tasks run one after the other. Not reentrant. Thread-safe. */
+/// A fair lock for each chat: its tasks run one after the other. Not reentrant. Thread-safe.
 final class ChatLocks {
 
   private final Map<Hash, Future<Void>> last = new ConcurrentHashMap<>();
@@ -21,12 +21,12 @@ final class ChatLocks {
     this.procedures = procedures;
   }
 
-  /** Waits until the tasks that were begun so far have ended. */
+  /// Waits until the tasks that were begun so far have ended.
   void awaitIdle() {
     List.copyOf(last.values()).forEach(Procedures::await);
   }
 
-  /** Acquires the chat's lock, and runs a task on the calling thread. */
+  /// Acquires the chat's lock, and runs a task on the calling thread.
   <T> T run(Hash chat, Supplier<T> task) {
     Promise<Void> end = Promise.promise();
     try {
@@ -37,13 +37,13 @@ final class ChatLocks {
     }
   }
 
-  /** Queues a background task for the chat's lock. It occupies no thread while it waits. */
+  /// Queues a background task for the chat's lock. It occupies no thread while it waits.
   Future<Void> start(Hash chat, Procedures.Task task) {
     Promise<Void> end = Promise.promise();
     return enqueue(chat, end).compose(_ -> procedures.start(task)).andThen(_ -> end.complete());
   }
 
-  /** Appends a task to the chat's queue, and returns the completion of its predecessor. */
+  /// Appends a task to the chat's queue, and returns the completion of its predecessor.
   private Future<Void> enqueue(Hash chat, Promise<Void> end) {
     Future<Void> before = last.put(chat, end.future());
     end.future().onComplete(_ -> last.remove(chat, end.future()));

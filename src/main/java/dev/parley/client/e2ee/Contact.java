@@ -10,19 +10,17 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The cached identity of a user on this device.
- *
- * @param blob the content of the newest identity seen; empty if none was seen
- * @param digest the digest of that identity, if {@code blob} is only its {@link #brief} form
- * @param ts the signed time of that identity, which prevents a rollback to an older one
- * @param checkedMs when the identity was last requested from a node; 0 if never
- * @param hasKey whether the identity has a usable public encryption key
- * @param keyDigest the digest of the last public key seen
- * @param newSecretMs the signed time of the identity in which that key replaced another; 0 if none
- *     did
- * @param isRecipient whether the local user has written to this user, directly or in a group
- */
+/// The cached identity of a user on this device.
+///
+/// @param blob the content of the newest identity seen; empty if none was seen
+/// @param digest the digest of that identity, if `blob` is only its [#brief] form
+/// @param ts the signed time of that identity, which prevents a rollback to an older one
+/// @param checkedMs when the identity was last requested from a node; 0 if never
+/// @param hasKey whether the identity has a usable public encryption key
+/// @param keyDigest the digest of the last public key seen
+/// @param newSecretMs the signed time of the identity in which that key replaced another; 0 if none
+///   did
+/// @param isRecipient whether the local user has written to this user, directly or in a group
 record Contact(
     Bytes blob,
     @Nullable Hash digest,
@@ -39,18 +37,18 @@ record Contact(
   private static final long FRESH_NAME_MS = Duration.ofDays(7).toMillis();
   private static final long FRESH_WITHOUT_NAME_MS = Duration.ofSeconds(10).toMillis();
 
-  /** The tolerated clock skew for identities signed in the future. */
+  /// The tolerated clock skew for identities signed in the future.
   private static final long AHEAD_MS = Duration.ofMinutes(1).toMillis();
 
-  /** How far ahead the clock of a node can date its users' identities. */
+  /// How far ahead the clock of a node can date its users' identities.
   private static final long MAX_ERROR_MS = Duration.ofHours(2).toMillis();
 
-  /** Returns the digest of a public key. The key itself is too large to store for every contact. */
+  /// Returns the digest of a public key. The key itself is too large to store for every contact.
   static Hash digestOf(Bytes publicKey) {
     return new ByteWriter().bytes(publicKey).hash();
   }
 
-  /** Whether the identity has this public key. */
+  /// Whether the identity has this public key.
   boolean announces(@Nullable Bytes publicKey) {
     return hasKey && publicKey != null && digestOf(publicKey).equals(keyDigest);
   }
@@ -63,10 +61,8 @@ record Contact(
     return digest == null ? Identity.Version.of(blob, ts) : new Identity.Version(ts, digest);
   }
 
-  /**
-   * Returns a copy with a large identity reduced to its brief form, since thousands of contacts
-   * share one document.
-   */
+  /// Returns a copy with a large identity reduced to its brief form, since thousands of contacts
+  /// share one document.
   Contact brief() {
     if (blob.length() <= Limits.SMALL_BLOB_BYTES) {
       return this;
@@ -76,29 +72,25 @@ record Contact(
         brief, version().digest(), ts, checkedMs, hasKey, keyDigest, newSecretMs, isRecipient);
   }
 
-  /** Whether the user's own identity was checked recently enough. */
+  /// Whether the user's own identity was checked recently enough.
   boolean isFresh(long nowMs) {
     return Math.abs(nowMs - checkedMs) < FRESH_MS;
   }
 
-  /**
-   * Whether the cached name is still fresh. Names rarely change and have a long TTL. A missing name
-   * has a short one, since a new user's message can reach a node before the identity does.
-   */
+  /// Whether the cached name is still fresh. Names rarely change and have a long TTL. A missing
+  /// name has a short one, since a new user's message can reach a node before the identity does.
   boolean hasFreshName(long nowMs) {
     boolean hasName = IdentityBlob.parse(blob).flatMap(IdentityBlob::name).isPresent();
     return Math.abs(nowMs - checkedMs) < (hasName ? FRESH_NAME_MS : FRESH_WITHOUT_NAME_MS);
   }
 
-  /** Whether the cached identity is newer than this one, and not from a clock that was wrong. */
+  /// Whether the cached identity is newer than this one, and not from a clock that was wrong.
   boolean replaces(Identity identity, long nowMs) {
     return identity.version().compareTo(version()) < 0 && ts <= nowMs + AHEAD_MS;
   }
 
-  /**
-   * Whether the identity was in the future when it was stored, and at each check since. Its
-   * successor may then be dated before it.
-   */
+  /// Whether the identity was in the future when it was stored, and at each check since. Its
+  /// successor may then be dated before it.
   boolean isProvisional() {
     return checkedMs != 0 && ts > checkedMs + AHEAD_MS;
   }
@@ -109,10 +101,8 @@ record Contact(
         : this;
   }
 
-  /**
-   * An identity of the future is better than none. But it neither replaces a sound one, nor blocks
-   * its successor.
-   */
+  /// An identity of the future is better than none. But it neither replaces a sound one, nor blocks
+  /// its successor.
   private boolean isSupersededBy(Identity identity, long nowMs) {
     long signedMs = identity.signed().originTs();
     boolean isNewer = identity.version().compareTo(version()) > 0;
@@ -137,7 +127,7 @@ record Contact(
         isRecipient);
   }
 
-  /** A node moves the corrected clock, so a check never makes a sound identity provisional. */
+  /// A node moves the corrected clock, so a check never makes a sound identity provisional.
   Contact checked(long nowMs) {
     return withCheckedMs(isProvisional() ? nowMs : Math.max(nowMs, ts - AHEAD_MS));
   }
@@ -150,7 +140,7 @@ record Contact(
     return new Contact(blob, digest, ts, nowMs, hasKey, keyDigest, newSecretMs, isRecipient);
   }
 
-  /** Returns a copy marked as keyless, after HPKE has rejected its public key. */
+  /// Returns a copy marked as keyless, after HPKE has rejected its public key.
   Contact withoutKey() {
     return new Contact(blob, digest, ts, checkedMs, false, keyDigest, newSecretMs, isRecipient);
   }

@@ -25,17 +25,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Looks up the identities of other users, and remembers the newest ones. */
+/// Looks up the identities of other users, and remembers the newest ones.
 final class Contacts {
 
-  /** How many public keys are kept in memory. */
+  /// How many public keys are kept in memory.
   private static final int MAX_PUBLIC_KEYS = 2 * EncryptedClient.MAX_READERS;
 
   private final ParleyClientImpl client;
   private final Device device;
   private final DeviceStore store;
 
-  /** Cached public keys. An entry is valid only while it matches its user's {@link Contact}. */
+  /// Cached public keys. An entry is valid only while it matches its user's [Contact].
   private final Map<Address, Bytes> publicKeys =
       Collections.synchronizedMap(new BoundedMap<>(MAX_PUBLIC_KEYS));
 
@@ -45,7 +45,7 @@ final class Contacts {
     this.store = store;
   }
 
-  /** Returns the locally known public keys of some users of a chat, without a request. */
+  /// Returns the locally known public keys of some users of a chat, without a request.
   Map<Address, Bytes> knownKeys(Hash chat, Collection<Address> users) {
     DeviceState state = device.state();
     Map<Address, Bytes> known = announced(state, users, publicKeys);
@@ -74,17 +74,14 @@ final class Contacts {
     return found;
   }
 
-  /** Asks the node for newer identities of all readers of a chat, and stores their public keys. */
+  /// Asks the node for newer identities of all readers of a chat, and stores their public keys.
   Map<Address, Bytes> refreshReaders(Hash chat, Collection<Address> readers) {
     Map<Address, Bytes> keys = refreshKeys(chat, readers);
     write(chat, keys);
     return keys;
   }
 
-  /**
-   * Like {@link #refreshReaders}, but for a subset of the readers, and without persisting their
-   * keys.
-   */
+  /// Like [#refreshReaders], but for a subset of the readers, and without persisting their keys.
   Map<Address, Bytes> refreshKeys(Hash chat, Collection<Address> users) {
     List<Address> others = users.stream().filter(user -> !user.equals(client.address())).toList();
     Map<Address, Bytes> known = knownKeys(chat, others);
@@ -98,14 +95,14 @@ final class Contacts {
     return knownKeys(chat, users);
   }
 
-  /** Records that HPKE has rejected the public keys of these users. */
+  /// Records that HPKE has rejected the public keys of these users.
   void markKeyless(Collection<Address> users) {
     if (!users.isEmpty()) {
       device.update(state -> state.withContacts(users, (_, known) -> known.withoutKey()));
     }
   }
 
-  /** Returns the users who had no public key at the last lookup. */
+  /// Returns the users who had no public key at the last lookup.
   List<Address> keyless(Collection<Address> users) {
     DeviceState state = device.state();
     return users.stream()
@@ -113,10 +110,8 @@ final class Contacts {
         .toList();
   }
 
-  /**
-   * Reads the persisted public keys of a chat's readers. This is only a cache: after a storage
-   * failure they are fetched again.
-   */
+  /// Reads the persisted public keys of a chat's readers. This is only a cache: after a storage
+  /// failure they are fetched again.
   private Map<Address, Bytes> read(Hash chat) {
     Map<Address, Bytes> keys = new HashMap<>();
     try {
@@ -144,19 +139,19 @@ final class Contacts {
     return store.child("readers " + chat);
   }
 
-  /** The names of the users who have one; see {@link #profiles}. */
+  /// The names of the users who have one; see [#profiles].
   Map<Address, String> names(Collection<Address> users) {
     Map<Address, String> names = new TreeMap<>();
     profiles(users).forEach((user, it) -> it.name().ifPresent(name -> names.put(user, name)));
     return names;
   }
 
-  /** Returns the users who are marked as bots; see {@link #profiles}. */
+  /// Returns the users who are marked as bots; see [#profiles].
   Set<Address> bots(Collection<Address> users) {
     return botsAmong(profiles(users));
   }
 
-  /** Like {@link #bots}, but uses only cached profiles. */
+  /// Like [#bots], but uses only cached profiles.
   Set<Address> knownBots(Collection<Address> users) {
     return botsAmong(profiles(device.state(), users));
   }
@@ -166,10 +161,8 @@ final class Contacts {
     return profiles.keySet();
   }
 
-  /**
-   * Returns the profiles of users. A call makes at most one request, for those missing or older
-   * than a week; the next call fetches more.
-   */
+  /// Returns the profiles of users. A call makes at most one request, for those missing or older
+  /// than a week; the next call fetches more.
   private Map<Address, IdentityBlob> profiles(Collection<Address> users) {
     DeviceState state = device.state();
     List<Address> old =
@@ -199,7 +192,7 @@ final class Contacts {
     return profiles;
   }
 
-  /** Omits provisional identities, since the node would leave out a successor that looks older. */
+  /// Omits provisional identities, since the node would leave out a successor that looks older.
   private static Map<Address, Identity.Version> versions(DeviceState state, List<Address> users) {
     Map<Address, Identity.Version> known = new TreeMap<>();
     for (Address user : users) {
@@ -232,7 +225,7 @@ final class Contacts {
             .ifPresent(key -> publicKeys.put(user, key)));
   }
 
-  /** Stores an identity from a live event. */
+  /// Stores an identity from a live event.
   void learn(Identity identity) {
     Address user = identity.author();
     learn(List.of(user), Map.of(user, identity), contact -> contact);

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Persists the {@link DeviceState}, and caches it in memory. The methods may block. */
+/// Persists the [DeviceState], and caches it in memory. The methods may block.
 final class Device {
 
   private final DeviceStore store;
@@ -23,7 +23,7 @@ final class Device {
     return state;
   }
 
-  /** Atomically updates the stored state, which another process may have changed. */
+  /// Atomically updates the stored state, which another process may have changed.
   synchronized DeviceState update(UnaryOperator<DeviceState> change) {
     AtomicReference<DeviceState> changed = new AtomicReference<>();
     store.update(stored -> {

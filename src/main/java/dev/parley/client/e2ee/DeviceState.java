@@ -11,15 +11,13 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The user's secret and the identities that a device has seen. Chat keys are in {@link Keyrings}.
- *
- * @param isRecovered whether the secret comes from recovery words that no identity has confirmed
- *     yet
- * @param next a pending secret, which becomes current once an identity publishes its public key
- * @param own the user's own identity
- * @param contacts other users, the most recently updated last
- */
+/// The user's secret and the identities that a device has seen. Chat keys are in [Keyrings].
+///
+/// @param isRecovered whether the secret comes from recovery words that no identity has confirmed
+///   yet
+/// @param next a pending secret, which becomes current once an identity publishes its public key
+/// @param own the user's own identity
+/// @param contacts other users, the most recently updated last
 record DeviceState(
     @Nullable UserSecret secret,
     boolean isRecovered,
@@ -29,10 +27,8 @@ record DeviceState(
 
   static final DeviceState EMPTY = new DeviceState(null, false, null, Contact.UNKNOWN, Map.of());
 
-  /**
-   * The cache limit, applied separately to recipients and to other users, so that strangers cannot
-   * evict a recipient's key.
-   */
+  /// The cache limit, applied separately to recipients and to other users, so that strangers cannot
+  /// evict a recipient's key.
   private static final int MAX_CONTACTS = 4_096;
 
   DeviceState {
@@ -43,7 +39,7 @@ record DeviceState(
     return contacts.getOrDefault(user, Contact.UNKNOWN);
   }
 
-  /** The secret, unless the device has none or the user's identity announces another. */
+  /// The secret, unless the device has none or the user's identity announces another.
   Optional<UserSecret> currentSecret() {
     return Optional.ofNullable(secret).filter(it -> !own.hasKey() || own.announces(it));
   }
@@ -52,7 +48,7 @@ record DeviceState(
     return new DeviceState(other, isFromMnemonic, null, own, contacts);
   }
 
-  /** Returns a copy with this secret, unless the device already has one. */
+  /// Returns a copy with this secret, unless the device already has one.
   DeviceState withFirstSecret(UserSecret first, boolean isFromMnemonic) {
     return secret == null ? withSecret(first, isFromMnemonic) : this;
   }
@@ -68,7 +64,7 @@ record DeviceState(
             secret, isRecovered && !changed.announces(secret), next, changed, contacts);
   }
 
-  /** Returns a copy with these contacts updated, and moved to the end of the eviction order. */
+  /// Returns a copy with these contacts updated, and moved to the end of the eviction order.
   DeviceState withContacts(
       Collection<Address> users, BiFunction<Address, Contact, Contact> change) {
     Map<Address, Contact> changed = new LinkedHashMap<>(contacts);

@@ -14,10 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a {@link DeviceState} from and to JSON. */
+/// Converts a [DeviceState] from and to JSON.
 final class DeviceStateJson {
 
-  /** A minimal JSON codec, since Vert.x's default one initializes all of Jackson, which is slow. */
+  /// A minimal JSON codec, since Vert.x's default one initializes all of Jackson, which is slow.
   private static final JacksonCodec CODEC = new JacksonCodec();
 
   private DeviceStateJson() {}
@@ -35,7 +35,7 @@ final class DeviceStateJson {
     return Bytes.of(CODEC.toString(json).getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Reads the output of {@link #write}; empty content gives the state of a new device. */
+  /// Reads the output of [#write]; empty content gives the state of a new device.
   static DeviceState read(Bytes content) {
     if (content.isEmpty()) {
       return DeviceState.EMPTY;

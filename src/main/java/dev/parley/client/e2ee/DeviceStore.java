@@ -5,27 +5,23 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
-/**
- * Stores the state that a device needs to encrypt and decrypt, including its secrets. The methods
- * may block, and are not called on event loops.
- */
+/// Stores the state that a device needs to encrypt and decrypt, including its secrets. The methods
+/// may block, and are not called on event loops.
 public interface DeviceStore {
 
-  /** The stored content; initially empty. */
+  /// The stored content; initially empty.
   Bytes read();
 
-  /**
-   * Updates the content atomically, also with respect to other processes.
-   *
-   * @param change gets the current content. If it returns that same object, nothing is written.
-   * @return the new content
-   */
+  /// Updates the content atomically, also with respect to other processes.
+  ///
+  /// @param change gets the current content. If it returns that same object, nothing is written.
+  /// @return the new content
   Bytes update(UnaryOperator<Bytes> change);
 
-  /** Returns a named, initially empty sub-store, such as the one for the keys of a chat. */
+  /// Returns a named, initially empty sub-store, such as the one for the keys of a chat.
   DeviceStore child(String name);
 
-  /** A store in memory, whose content is lost when the program ends. */
+  /// A store in memory, whose content is lost when the program ends.
   static DeviceStore inMemory() {
     return new DeviceStore() {
       private final Map<String, DeviceStore> children = new ConcurrentHashMap<>();

@@ -50,22 +50,18 @@ import java.util.function.Predicate;
 import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The end-to-end encryption layer, between the chat client and the low-level {@link ParleyClient}.
- *
- * <p>{@link MessageSender} encrypts outgoing messages with a chat key, and {@link MessageReader}
- * decrypts incoming ones. Only {@link #sendUnencrypted} sends plaintext. As a side effect, {@link
- * KeyExchange} requests missing keys and answers the key requests of others, so call {@link
- * #flushKeyExchange} before the program exits.
- *
- * <p>Thread-safe. Methods that are documented to block must not be called on an event loop.
- */
+/// The end-to-end encryption layer, between the chat client and the low-level [ParleyClient].
+///
+/// [MessageSender] encrypts outgoing messages with a chat key, and [MessageReader] decrypts
+/// incoming ones. Only [#sendUnencrypted] sends plaintext. As a side effect, [KeyExchange] requests
+/// missing keys and answers the key requests of others, so call [#flushKeyExchange] before the
+/// program exits.
+///
+/// Thread-safe. Methods that are documented to block must not be called on an event loop.
 public final class EncryptedClient {
 
-  /**
-   * The maximum audience of an encrypted message. It exceeds the member limit, which concurrent
-   * joins can overshoot.
-   */
+  /// The maximum audience of an encrypted message. It exceeds the member limit, which concurrent
+  /// joins can overshoot.
   public static final int MAX_READERS = 1_200;
 
   private static final int MEMBERS_PER_PAGE = 500;
@@ -111,17 +107,15 @@ public final class EncryptedClient {
     return of(client, store, new GroupCache(DeviceStore.inMemory()));
   }
 
-  /** Creates a client that persists group ops, to avoid downloading them at every start. */
+  /// Creates a client that persists group ops, to avoid downloading them at every start.
   public static EncryptedClient of(ParleyClientImpl client, DeviceStore store, GroupCache groups) {
     return of(client, store, groups, EncryptedClient::isAccepted, (_, _) -> 0);
   }
 
-  /**
-   * @param isAccepted whether the user has accepted a chat. Keys are requested and shared only in
-   *     accepted chats. A procedure blocks on the result.
-   * @param newestText returns the HLC timestamp of a user's newest stored text in a group, or 0. It
-   *     may block.
-   */
+  /// @param isAccepted whether the user has accepted a chat. Keys are requested and shared only in
+  ///   accepted chats. A procedure blocks on the result.
+  /// @param newestText returns the HLC timestamp of a user's newest stored text in a group, or 0.
+  ///   It may block.
   public static EncryptedClient of(
       ParleyClientImpl client,
       DeviceStore store,
@@ -131,15 +125,13 @@ public final class EncryptedClient {
     return new EncryptedClient(client, store, groups, isAccepted, newestText);
   }
 
-  /**
-   * The options of a send.
-   *
-   * @param replacedTs the signed time of a message being replaced, so that the new one is signed
-   *     later; 0 for none
-   * @param isTargetShared for a reaction, edit or delete: whether its target uses a shared key
-   * @param onSigned receives each signed attempt before it is sent. It may block. If it throws,
-   *     nothing is sent.
-   */
+  /// The options of a send.
+  ///
+  /// @param replacedTs the signed time of a message being replaced, so that the new one is signed
+  ///   later; 0 for none
+  /// @param isTargetShared for a reaction, edit or delete: whether its target uses a shared key
+  /// @param onSigned receives each signed attempt before it is sent. It may block. If it throws,
+  ///   nothing is sent.
   public record Delivery(
       WriteConcern concern, long replacedTs, boolean isTargetShared, Consumer<Message> onSigned) {
 
@@ -148,10 +140,8 @@ public final class EncryptedClient {
     }
   }
 
-  /**
-   * Returns the underlying client, which does not encrypt. Use it to change groups, since it builds
-   * on the locally known ops and stores the user's removals.
-   */
+  /// Returns the underlying client, which does not encrypt. Use it to change groups, since it
+  /// builds on the locally known ops and stores the user's removals.
   public ParleyClientImpl plain() {
     return client;
   }
@@ -164,10 +154,8 @@ public final class EncryptedClient {
     return keys;
   }
 
-  /**
-   * All members of a group, with its kind and title, as the signed ops prove them. Only the read
-   * positions are the node's claims.
-   */
+  /// All members of a group, with its kind and title, as the signed ops prove them. Only the read
+  /// positions are the node's claims.
   public Future<MemberPage> members(Hash chat) {
     return procedures.call(() -> {
       VerifiedGroup group = groups.readComplete(chat);
@@ -177,10 +165,8 @@ public final class EncryptedClient {
     });
   }
 
-  /**
-   * Fetches read positions from the node's member list, with the pagination bounded by the known
-   * member count.
-   */
+  /// Fetches read positions from the node's member list, with the pagination bounded by the known
+  /// member count.
   private Map<Address, @Nullable ReadPosition> readPositions(Hash chat, int members) {
     Map<Address, ReadPosition> reads = new HashMap<>();
     String after = null;
@@ -194,29 +180,23 @@ public final class EncryptedClient {
     }
   }
 
-  /**
-   * Encrypts and sends a message. A text with a timer is deleted by the nodes too.
-   *
-   * @return fails with {@link NoEncryptionException} in a dialog with somebody who has no key, and
-   *     with {@link MissingKeysException} if this device does not have the user's keys
-   */
+  /// Encrypts and sends a message. A text with a timer is deleted by the nodes too.
+  ///
+  /// @return fails with [NoEncryptionException] in a dialog with somebody who has no key, and with
+  ///   [MissingKeysException] if this device does not have the user's keys
   public Future<Sent> send(Recipient to, Draft draft, WriteConcern concern) {
     return send(to, _ -> draft, new Delivery(concern, 0, false));
   }
 
-  /**
-   * Encrypts and sends a message whose content depends on the group's timer.
-   *
-   * @param compose receives that timer, or zero in a dialog. It is called for each attempt, and may
-   *     block.
-   */
+  /// Encrypts and sends a message whose content depends on the group's timer.
+  ///
+  /// @param compose receives that timer, or zero in a dialog. It is called for each attempt, and
+  ///   may block.
   public Future<Sent> send(Recipient to, Function<Duration, Draft> compose, Delivery delivery) {
     return procedures.call(() -> sender.send(to, compose, delivery));
   }
 
-  /**
-   * Sends an unencrypted message, and reports each signed attempt; see {@link Delivery#onSigned}.
-   */
+  /// Sends an unencrypted message, and reports each signed attempt; see [Delivery#onSigned].
   public Future<Sent> sendUnencrypted(
       Recipient to, Draft draft, WriteConcern concern, Consumer<Message> onSigned) {
     return procedures.call(() -> {
@@ -230,7 +210,7 @@ public final class EncryptedClient {
     });
   }
 
-  /** Fails if a message is too long to be encrypted, or as {@link #send} would for lack of keys. */
+  /// Fails if a message is too long to be encrypted, or as [#send] would for lack of keys.
   public Future<Void> check(Recipient to, Draft draft) {
     int excess = PaddedContent.excess(draft);
     return excess > 0
@@ -240,7 +220,7 @@ public final class EncryptedClient {
         : procedures.run(() -> audiences.destination(to));
   }
 
-  /** Does what {@link ParleyClient#renewGroup} does, with an encrypted message to the old group. */
+  /// Does what [ParleyClient#renewGroup] does, with an encrypted message to the old group.
   public Future<Receipt> renewGroup(Hash chat, Set<Address> without) {
     return procedures.call(() -> {
       Receipt made = await(client.groups().renew(chat, without));
@@ -250,10 +230,8 @@ public final class EncryptedClient {
     });
   }
 
-  /**
-   * Starts sharing history after an add: a new member requests the keys, and whoever added the
-   * member grants them.
-   */
+  /// Starts sharing history after an add: a new member requests the keys, and whoever added the
+  /// member grants them.
   private void added(Hash chat, Address user) {
     Recipient group = new Recipient.Group(chat);
     if (!audiences.forReading(group).hasHistory()) {
@@ -269,12 +247,10 @@ public final class EncryptedClient {
     }
   }
 
-  /**
-   * Runs the pending key exchange immediately: answers the key requests seen so far, and requests
-   * missing keys. Never fails.
-   *
-   * @return the chats in which this device has an outstanding key request
-   */
+  /// Runs the pending key exchange immediately: answers the key requests seen so far, and requests
+  /// missing keys. Never fails.
+  ///
+  /// @return the chats in which this device has an outstanding key request
   public Future<List<Recipient>> flushKeyExchange() {
     return procedures
         .call(() -> {
@@ -284,7 +260,7 @@ public final class EncryptedClient {
         .otherwise(List.of());
   }
 
-  /** Whether the user has written in a chat, or the node lists it as accepted. */
+  /// Whether the user has written in a chat, or the node lists it as accepted.
   public Future<Boolean> isAccepted(Recipient chat) {
     // Uses the unbounded pool to avoid a deadlock, since the key exchange may be blocked on the
     // result.
@@ -292,7 +268,7 @@ public final class EncryptedClient {
         () -> exchange.known(chat).hasWriter(client.address()) || isListed(chat));
   }
 
-  /** Whether the node lists a chat as accepted. */
+  /// Whether the node lists a chat as accepted.
   public Future<Boolean> isListedAsAccepted(Recipient chat) {
     return procedures.spawn(() -> isListed(chat));
   }
@@ -312,40 +288,32 @@ public final class EncryptedClient {
     }
   }
 
-  /**
-   * Returns a sequence number for each chat, which increases whenever a missing key arrives there.
-   */
+  /// Returns a sequence number for each chat, which increases whenever a missing key arrives there.
   public Map<Recipient, Long> keyArrivals() {
     return exchange.missing.lastArrivals();
   }
 
-  /**
-   * Returns an id of the event stream's connection, which is stable while {@link #note} misses no
-   * event; 0 while disconnected.
-   */
+  /// Returns an id of the event stream's connection, which is stable while [#note] misses no event;
+  /// 0 while disconnected.
   public long connection() {
     return exchange.connection();
   }
 
-  /**
-   * Decrypts messages of a chat that arrived in another way, for example as live events. Messages
-   * that wait for a key can be retried after more messages have arrived. Group messages whose
-   * author may not write there are left out, and so are undecrypted ones that were not meant for
-   * the user.
-   */
+  /// Decrypts messages of a chat that arrived in another way, for example as live events. Messages
+  /// that wait for a key can be retried after more messages have arrived. Group messages whose
+  /// author may not write there are left out, and so are undecrypted ones that were not meant for
+  /// the user.
   public Future<List<ReadMessage>> open(Recipient with, List<Message> messages) {
     return procedures.call(() -> read(with, messages).messages());
   }
 
-  /**
-   * Like {@link #open}, but omits only addressed records such as grants. The additional messages
-   * are decrypted if their key is stored, and trigger no key exchange.
-   */
+  /// Like [#open], but omits only addressed records such as grants. The additional messages are
+  /// decrypted if their key is stored, and trigger no key exchange.
   public Future<List<ReadMessage>> openAll(Recipient with, List<Message> messages) {
     return procedures.call(() -> read(with, messages).all());
   }
 
-  /** Decrypts a message with the locally stored keys. Blocks, but makes no request. */
+  /// Decrypts a message with the locally stored keys. Blocks, but makes no request.
   public ReadMessage openOffline(Message message) {
     return reader.readOffline(message);
   }
@@ -355,61 +323,51 @@ public final class EncryptedClient {
     return reader.read(with, messages);
   }
 
-  /**
-   * Registers a listener for the arrival of missing keys.
-   *
-   * @param listener receives the chat. It may run on any thread, and must not block.
-   */
+  /// Registers a listener for the arrival of missing keys.
+  ///
+  /// @param listener receives the chat. It may run on any thread, and must not block.
   public void onKeys(Consumer<Recipient> listener) {
     exchange.missing.onArrival(listener);
   }
 
-  /** Returns the node's message retention; {@link Long#MAX_VALUE} if it is unlimited or unknown. */
+  /// Returns the node's message retention; [Long#MAX_VALUE] if it is unlimited or unknown.
   public Future<Long> retentionMs() {
     return procedures.call(exchange.retention::find);
   }
 
-  /** Returns the removals and key changes in the roster, cached for a minute. Never fails. */
+  /// Returns the removals and key changes in the roster, cached for a minute. Never fails.
   public Future<KeyChanges> keyChanges() {
     return procedures.call(roster::find);
   }
 
-  /**
-   * Like {@link #keyChanges}, but bypasses the cache. Fails unless the node belongs to the user's
-   * private network.
-   */
+  /// Like [#keyChanges], but bypasses the cache. Fails unless the node belongs to the user's
+  /// private network.
   public Future<KeyChanges> readKeyChanges() {
     return procedures.call(roster::read);
   }
 
-  /** Returns the locally known removals and key changes in the roster. Blocks on disk I/O. */
+  /// Returns the locally known removals and key changes in the roster. Blocks on disk I/O.
   public KeyChanges knownKeyChanges() {
     return roster.known();
   }
 
-  /**
-   * Like {@link #knownKeyChanges}, with the ops that have arrived as events. Blocks on disk I/O.
-   */
+  /// Like [#knownKeyChanges], with the ops that have arrived as events. Blocks on disk I/O.
   public KeyChanges latestKnownKeyChanges() {
     return roster.forReading().changes();
   }
 
-  /**
-   * Returns the locally known purges and account deletions that are in force. Blocks on disk I/O.
-   */
+  /// Returns the locally known purges and account deletions that are in force. Blocks on disk I/O.
   public List<SignedPurge> knownPurges() {
     return roster.forReading().purges();
   }
 
-  /** The id of the roster of this device's network. Blocks on disk I/O. */
+  /// The id of the roster of this device's network. Blocks on disk I/O.
   public @Nullable Hash knownNetwork() {
     return roster.network();
   }
 
-  /**
-   * Returns the digest of the user's current encryption key; empty if this device does not have the
-   * key. Blocks on disk I/O.
-   */
+  /// Returns the digest of the user's current encryption key; empty if this device does not have
+  /// the key. Blocks on disk I/O.
   public Bytes currentKey() {
     return device
         .state()
@@ -418,10 +376,8 @@ public final class EncryptedClient {
         .orElse(Bytes.EMPTY);
   }
 
-  /**
-   * Whether a message was encrypted with the key derived from the user's current secret. Blocks on
-   * disk I/O.
-   */
+  /// Whether a message was encrypted with the key derived from the user's current secret. Blocks on
+  /// disk I/O.
   public boolean isUnderOwnKey(ReadMessage read) {
     return read.protection() instanceof Protection.Encrypted
         && device
@@ -431,11 +387,9 @@ public final class EncryptedClient {
             .equals(SealedControl.of(read.record()).map(SealedControl::keyId));
   }
 
-  /**
-   * Returns the other users of a chat whose public key has changed in the last 30 days, with the
-   * time of the change. Usually they have lost their secret, but a stolen signing key would look
-   * the same. Uses only local data.
-   */
+  /// Returns the other users of a chat whose public key has changed in the last 30 days, with the
+  /// time of the change. Usually they have lost their secret, but a stolen signing key would look
+  /// the same. Uses only local data.
   public Future<Map<Address, Instant>> newSecrets(Recipient chat) {
     return procedures.call(() -> findNewSecrets(chat));
   }
@@ -455,58 +409,52 @@ public final class EncryptedClient {
     return found;
   }
 
-  /** The title of a group or channel, from its signed ops. */
+  /// The title of a group or channel, from its signed ops.
   public Future<String> title(Hash chat) {
     return procedures.call(() -> groups.find(chat).title());
   }
 
-  /** The state of a group or channel, from its signed ops. It is cached for a minute. */
+  /// The state of a group or channel, from its signed ops. It is cached for a minute.
   public Future<GroupState> groupState(Hash chat) {
     return procedures.call(() -> groups.find(chat).state());
   }
 
-  /** Returns the state of a group after fetching its new ops from the node. */
+  /// Returns the state of a group after fetching its new ops from the node.
   public Future<GroupState> readGroup(Hash chat) {
     return procedures.call(() -> groups.read(chat).state());
   }
 
-  /** The state of a group as this device last saw it. Blocks on disk I/O. */
+  /// The state of a group as this device last saw it. Blocks on disk I/O.
   public @Nullable GroupState knownGroupState(Hash chat) {
     return groups.knownState(chat);
   }
 
-  /** The ops of a group that this device has; empty if it has none. Blocks on disk I/O. */
+  /// The ops of a group that this device has; empty if it has none. Blocks on disk I/O.
   public List<MemberOp> knownGroupOps(Hash chat) {
     return groups.known(chat).ops();
   }
 
-  /**
-   * Stores a verified op of a locally known group. Blocks.
-   *
-   * @return whether the op's parents are stored too
-   */
+  /// Stores a verified op of a locally known group. Blocks.
+  ///
+  /// @return whether the op's parents are stored too
   public boolean keepGroupOp(MemberOp op) {
     groups.add(List.of(op));
     return groups.hasAll(op.chat(), op.prev());
   }
 
-  /**
-   * Returns a group's unreported new readers among some users, and marks them as reported. Makes no
-   * request.
-   */
+  /// Returns a group's unreported new readers among some users, and marks them as reported. Makes
+  /// no request.
   public Future<List<NewReader>> takeNewReaders(Hash chat, Predicate<Address> users) {
     return procedures.call(() -> groups.readers().take(chat, users));
   }
 
-  /**
-   * Returns the cursor after the last downloaded op of a group; empty if none was downloaded.
-   * Blocks on disk I/O.
-   */
+  /// Returns the cursor after the last downloaded op of a group; empty if none was downloaded.
+  /// Blocks on disk I/O.
   public String knownOpsCursor(Hash chat) {
     return groups.known(chat).cursor();
   }
 
-  /** Returns a group's disappearing-message timer, after fetching its new ops from the node. */
+  /// Returns a group's disappearing-message timer, after fetching its new ops from the node.
   public Future<Duration> groupTimer(Hash chat) {
     return procedures.call(() -> {
       VerifiedGroup group = groups.read(chat);
@@ -514,10 +462,8 @@ public final class EncryptedClient {
     });
   }
 
-  /**
-   * Updates the cached keys and groups from an event. Pass each of the {@link ParleyClient#events}
-   * to this method before passing its message to {@link #open}.
-   */
+  /// Updates the cached keys and groups from an event. Pass each of the [ParleyClient#events] to
+  /// this method before passing its message to [#open].
   public Future<Void> note(LiveEvent event) {
     exchange.note(event);
     switch (event) {
@@ -554,29 +500,24 @@ public final class EncryptedClient {
     return Future.succeededFuture();
   }
 
-  /**
-   * Sets the user's public name, of at most 64 bytes; an empty name removes it.
-   *
-   * @return fails with {@link MalformedException} if the name has control or invisible characters
-   */
+  /// Sets the user's public name, of at most 64 bytes; an empty name removes it.
+  ///
+  /// @return fails with [MalformedException] if the name has control or invisible characters
   public Future<Void> setName(String name) {
     return procedures.run(() -> keys.publishProfile(identity -> identity.withName(name)));
   }
 
-  /**
-   * Sets the user's public picture; an empty array removes it. It is not encrypted.
-   *
-   * @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is removed.
-   * @return fails with {@link MalformedException} if the file is not such a picture
-   */
+  /// Sets the user's public picture; an empty array removes it. It is not encrypted.
+  ///
+  /// @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is
+  ///   removed.
+  /// @return fails with [MalformedException] if the file is not such a picture
   public Future<Void> setPicture(byte[] file) {
     return procedures.run(() -> keys.publishProfile(identity -> identity.withPicture(file)));
   }
 
-  /**
-   * The names of the users who have one. A call fetches at most 256 unknown names, so more may be
-   * missing at first. A name proves nothing: show a part of the address with it.
-   */
+  /// The names of the users who have one. A call fetches at most 256 unknown names, so more may be
+  /// missing at first. A name proves nothing: show a part of the address with it.
   public Future<Map<Address, String>> names(Collection<Address> users) {
     return procedures.call(() -> contacts.names(users));
   }
@@ -589,17 +530,17 @@ public final class EncryptedClient {
     });
   }
 
-  /** Publishes a bot's menu of commands in its identity, which is not encrypted. */
+  /// Publishes a bot's menu of commands in its identity, which is not encrypted.
   public Future<Void> setCommands(Bytes menu) {
     return procedures.run(() -> keys.publishProfile(identity -> identity.withCommands(menu)));
   }
 
-  /** Returns the users who are marked as bots. Fetches profiles as {@link #names} does. */
+  /// Returns the users who are marked as bots. Fetches profiles as [#names] does.
   public Future<Set<Address>> bots(Collection<Address> users) {
     return procedures.call(() -> contacts.bots(users));
   }
 
-  /** Like {@link #bots}, but without a request. Use it after fetching the users' names. */
+  /// Like [#bots], but without a request. Use it after fetching the users' names.
   public Future<Set<Address>> knownBots(Collection<Address> users) {
     return procedures.call(() -> contacts.knownBots(users));
   }

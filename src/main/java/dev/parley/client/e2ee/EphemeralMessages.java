@@ -31,13 +31,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Exchanges ephemeral messages whose JSON content is encrypted for one reader of a chat. They
- * bypass the outbox and the history. The methods block.
- */
+/// Exchanges ephemeral messages whose JSON content is encrypted for one reader of a chat. They
+/// bypass the outbox and the history. The methods block.
 public final class EphemeralMessages {
 
-  /** The plaintext is padded to a multiple of this, so that its length does not reveal a choice. */
+  /// The plaintext is padded to a multiple of this, so that its length does not reveal a choice.
   private static final int PADDING_BYTES = 1_024;
 
   private static final int PAGE = 100;
@@ -57,10 +55,8 @@ public final class EphemeralMessages {
     this.audiences = audiences;
   }
 
-  /**
-   * Makes the chat client's event streams emit the ephemeral messages of a type that a chat's
-   * readers send, still encrypted.
-   */
+  /// Makes the chat client's event streams emit the ephemeral messages of a type that a chat's
+  /// readers send, still encrypted.
   public void subscribe(int type) {
     subscribed.add(type);
   }
@@ -71,12 +67,12 @@ public final class EphemeralMessages {
         && subscribed.contains(message.type());
   }
 
-  /** Whether the author is a current reader of the chat. It may ask the node. */
+  /// Whether the author is a current reader of the chat. It may ask the node.
   public boolean isByReader(Recipient chat, Message message) {
     return audiences.forReading(chat).readers().contains(message.author());
   }
 
-  /** Lists the subscribed messages that readers have sent to a chat since a time, oldest first. */
+  /// Lists the subscribed messages that readers have sent to a chat since a time, oldest first.
   public List<Message> since(Recipient chat, long unixMs) {
     List<Message> found = new ArrayList<>();
     String after = Long.toString(Hlc.of(unixMs, 0));
@@ -93,7 +89,7 @@ public final class EphemeralMessages {
     return found;
   }
 
-  /** Decrypts a message; empty if it is malformed, or for somebody else. */
+  /// Decrypts a message; empty if it is malformed, or for somebody else.
   public Optional<JsonObject> open(Message message) {
     UserSecret secret = device.state().currentSecret().orElse(null);
     if (secret == null) {
@@ -111,7 +107,7 @@ public final class EphemeralMessages {
     }
   }
 
-  /** Encrypts a message for the addressee's current key, and posts it once. */
+  /// Encrypts a message for the addressee's current key, and posts it once.
   public Receipt send(Recipient chat, Address to, int type, JsonObject content, Duration lifetime) {
     Hash id = chat.chat(client.address());
     Bytes info = info(type, id, client.address(), to);
@@ -134,10 +130,8 @@ public final class EphemeralMessages {
     return padded;
   }
 
-  /**
-   * The HPKE info. It binds a ciphertext to its author, so that nobody can post a copy as their
-   * own.
-   */
+  /// The HPKE info. It binds a ciphertext to its author, so that nobody can post a copy as their
+  /// own.
   private static Bytes info(int type, Hash chat, Address author, Address to) {
     return Bytes.of(
         ByteWriter.inDomain("parley/ephemeral/1")

@@ -22,16 +22,15 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Searches the key grants addressed to the user, newest first, for missing chat keys. Each grant is
- * decrypted once and searches resume, so the work is linear in the number of grants. Thread-safe.
- */
+/// Searches the key grants addressed to the user, newest first, for missing chat keys. Each grant
+/// is decrypted once and searches resume, so the work is linear in the number of grants.
+/// Thread-safe.
 final class GrantReader {
 
-  /** The page limit of a search that a read is waiting for. */
+  /// The page limit of a search that a read is waiting for.
   static final int FEW_PAGES = 8;
 
-  /** The page limit of a thorough search, such as the one before a key request. */
+  /// The page limit of a thorough search, such as the one before a key request.
   static final int MANY_PAGES = 256;
 
   private static final int FIRST_PAGE_SIZE = 4;
@@ -39,15 +38,12 @@ final class GrantReader {
   private static final int MAX_CHATS = 256;
   private static final int MAX_UNREAD_RANGES = 64;
 
-  /**
-   * A search restarts after this time, since a grant can reach a node long after its HLC timestamp.
-   */
+  /// A search restarts after this time, since a grant can reach a node long after its HLC
+  /// timestamp.
   private static final long RESTART_SEARCH_MS = Duration.ofMinutes(1).toMillis();
 
-  /**
-   * For this long after a key request, searches still cover earlier grants, since a restore or the
-   * end of a partition may deliver one late.
-   */
+  /// For this long after a key request, searches still cover earlier grants, since a restore or the
+  /// end of a partition may deliver one late.
   private static final long LATE_GRANTS_MS = Duration.ofDays(7).toMillis();
 
   private final ParleyClientImpl client;
@@ -57,18 +53,18 @@ final class GrantReader {
   private final SkippedMessages skipped = new SkippedMessages();
   private final Map<Hash, Search> searches = new BoundedMap<>(MAX_CHATS);
 
-  /** The progress of the search through one chat's grants, with one user secret. */
+  /// The progress of the search through one chat's grants, with one user secret.
   private static final class Search {
 
     final UserSecret secret;
 
-    /** The ids of the grants that the search has already tried to decrypt. */
+    /// The ids of the grants that the search has already tried to decrypt.
     final Map<Hash, Boolean> seenGrants = new BoundedMap<>(MANY_PAGES * PAGE_SIZE);
 
-    /** The ranges that are not read yet, the newest first. */
+    /// The ranges that are not read yet, the newest first.
     final Deque<MessageFilter> unreadRanges = new ArrayDeque<>();
 
-    /** The time of the newest grant that was read since the search started. */
+    /// The time of the newest grant that was read since the search started.
     long newestGrantMs;
 
     long startedMs;
@@ -82,11 +78,9 @@ final class GrantReader {
     }
   }
 
-  /**
-   * A grant and the message that carried it.
-   *
-   * @param content null if the grant is undecryptable
-   */
+  /// A grant and the message that carried it.
+  ///
+  /// @param content null if the grant is undecryptable
   private record ReceivedGrant(Message message, @Nullable KeyGrant content) {}
 
   GrantReader(ParleyClientImpl client, Device device, Keyrings keyrings) {
@@ -96,19 +90,17 @@ final class GrantReader {
     this.locks = new ChatLocks(client.procedures());
   }
 
-  /**
-   * Searches the grants for keys, and returns the chat's keyring, which may still be missing some.
-   */
+  /// Searches the grants for keys, and returns the chat's keyring, which may still be missing some.
   Keyring find(Recipient with, Audience audience, Collection<Hash> wanted, int maxPages) {
     return locks.run(audience.chat(), () -> findLocked(with, audience, wanted, maxPages));
   }
 
-  /** Reads all grants, and returns the chat's keyring. */
+  /// Reads all grants, and returns the chat's keyring.
   Keyring findAll(Recipient with, Audience audience) {
     return locks.run(audience.chat(), () -> findAllLocked(with, audience));
   }
 
-  /** Stores the keys of a grant that has arrived as a live event. */
+  /// Stores the keys of a grant that has arrived as a live event.
   Keyring storeLiveGrant(Audience audience, Message grant) {
     Hash chat = audience.chat();
     return locks.run(
@@ -162,10 +154,8 @@ final class GrantReader {
     return wanted.stream().allMatch(ring::has);
   }
 
-  /**
-   * Returns the HLC timestamp before which the grants are known to lack the wanted keys, or 0. The
-   * device read all grants before it sent its key request, so older ones lack the requested keys.
-   */
+  /// Returns the HLC timestamp before which the grants are known to lack the wanted keys, or 0. The
+  /// device read all grants before it sent its key request, so older ones lack the requested keys.
   private long cutoffHlc(Keyring ring, Collection<Hash> wanted) {
     OwnRequest sent = ring.request;
     long requestAgeMs = client.nowMs() - Hlc.physicalMs(sent.hlc());
@@ -177,9 +167,7 @@ final class GrantReader {
     return requestedAllMissingKeys ? sent.hlc() : 0;
   }
 
-  /**
-   * Returns a chat's search with the user's current secret; null if the device lacks the secret.
-   */
+  /// Returns a chat's search with the user's current secret; null if the device lacks the secret.
   private @Nullable Search getOrCreateSearch(Hash chat) {
     UserSecret secret = device.state().secret();
     if (secret == null) {
@@ -191,7 +179,7 @@ final class GrantReader {
     }
   }
 
-  /** Queues the range of the grants that are newer than those read, or of all after a restart. */
+  /// Queues the range of the grants that are newer than those read, or of all after a restart.
   private void queueNewestRange(Search search) {
     boolean isRestartDue =
         !search.hasUnreadRanges()
@@ -207,7 +195,7 @@ final class GrantReader {
     }
   }
 
-  /** Fetches one page of the newest unread range, and queues the rest of that range. */
+  /// Fetches one page of the newest unread range, and queues the rest of that range.
   private List<Message> fetchNextPage(Recipient with, Search search) {
     // The range stays queued until the request has succeeded, so that a failure skips no grant.
     MessageFilter range = search.unreadRanges.getFirst();
@@ -227,10 +215,8 @@ final class GrantReader {
     return page.withTimeRange(fromMs, Long.MAX_VALUE).addressedTo(client.address());
   }
 
-  /**
-   * Stores the keys from grants by any author. That is safe, since a forged key has another id and
-   * decrypts nothing.
-   */
+  /// Stores the keys from grants by any author. That is safe, since a forged key has another id and
+  /// decrypts nothing.
   private Keyring decryptAndStore(Audience audience, Search search, List<Message> messages) {
     Hash chat = audience.chat();
     OwnRequest request = keyrings.get(chat).request;
@@ -245,7 +231,7 @@ final class GrantReader {
         chat, ring -> grants.forEach(grant -> addToKeyring(ring, audience, grant)));
   }
 
-  /** Decrypts the grants that the search has not seen yet, and marks them as seen. */
+  /// Decrypts the grants that the search has not seen yet, and marks them as seen.
   private List<ReceivedGrant> decryptUnseen(Search search, List<Message> messages) {
     List<ReceivedGrant> grants = new ArrayList<>();
     for (Message message : messages) {
@@ -279,10 +265,8 @@ final class GrantReader {
     }
   }
 
-  /**
-   * Whether a grant is the first answer to the pending key request. An undecryptable one qualifies
-   * too, since it stops other members from answering.
-   */
+  /// Whether a grant is the first answer to the pending key request. An undecryptable one qualifies
+  /// too, since it stops other members from answering.
   private boolean isFirstAnswer(Message grant, OwnRequest request) {
     return request.isPending()
         && !request.isAnswered()

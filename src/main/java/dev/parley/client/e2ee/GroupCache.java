@@ -18,17 +18,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The persistent cache of verified group ops, so that only new ops are downloaded and verified
- * after a restart. A storage failure just causes another download. The methods block.
- *
- * <p>A group has a snapshot and a journal, so that a single op does not rewrite all others. The
- * journal is a count, with a child document for each op. Writes are nested in the update of that
- * count, which acts as the lock and makes them atomic.
- */
+/// The persistent cache of verified group ops, so that only new ops are downloaded and verified
+/// after a restart. A storage failure just causes another download. The methods block.
+///
+/// A group has a snapshot and a journal, so that a single op does not rewrite all others. The
+/// journal is a count, with a child document for each op. Writes are nested in the update of that
+/// count, which acts as the lock and makes them atomic.
 public final class GroupCache {
 
-  /** A sentinel chat id. The cursor field of its entry stores the id of the user's network. */
+  /// A sentinel chat id. The cursor field of its entry stores the id of the user's network.
   private static final Hash NETWORK = Hash.of(new byte[Hash.LENGTH]);
 
   private static final int MAX_JOURNAL_OPS = 256;
@@ -43,9 +41,7 @@ public final class GroupCache {
     return stateOf(read(chat).ops());
   }
 
-  /**
-   * Like {@link #state}, but without the journal, whose ops are stored before they are resolved.
-   */
+  /// Like [#state], but without the journal, whose ops are stored before they are resolved.
   @Nullable GroupState snapshotState(Hash chat) {
     Bytes content = store.child(chat.toHex()).read();
     return content.isEmpty() ? null : stateOf(decode(content.view()).ops());
@@ -74,7 +70,7 @@ public final class GroupCache {
     updateJournal(chat, count -> compact(chat, history, count));
   }
 
-  /** Appends an op to the journal of an already cached group. */
+  /// Appends an op to the journal of an already cached group.
   void append(MemberOp op) {
     Hash chat = op.chat();
     updateJournal(
@@ -90,12 +86,12 @@ public final class GroupCache {
         });
   }
 
-  /** The document of a group's {@link ReaderLog}. */
+  /// The document of a group's [ReaderLog].
   DeviceStore readers(Hash chat) {
     return store.child(chat.toHex()).child("readers");
   }
 
-  /** Writes a snapshot that includes the journal, and returns the count of the emptied journal. */
+  /// Writes a snapshot that includes the journal, and returns the count of the emptied journal.
   private Bytes compact(Hash chat, History history, Bytes count) {
     History all = history.with(journalOps(chat, count)).with(history.ops());
     store.child(chat.toHex()).update(_ -> Bytes.of(encode(all)));
@@ -131,7 +127,7 @@ public final class GroupCache {
     return count.isEmpty() ? 0 : new CborReader(count.view()).uint(MAX_JOURNAL_OPS);
   }
 
-  /** The id of the private network that this device has used first. */
+  /// The id of the private network that this device has used first.
   @Nullable Hash network() {
     String id = read(NETWORK).cursor();
     return id.isEmpty() ? null : Hash.parse(id);

@@ -14,17 +14,13 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
-/**
- * Coordinates the distribution of chat keys. {@link GrantReader} looks for missing keys in grants,
- * {@link KeyRequester} requests those that it cannot find, and {@link KeySharer} answers the
- * requests of other users. Thread-safe.
- */
+/// Coordinates the distribution of chat keys. [GrantReader] looks for missing keys in grants,
+/// [KeyRequester] requests those that it cannot find, and [KeySharer] answers the requests of other
+/// users. Thread-safe.
 final class KeyExchange {
 
-  /**
-   * An event stream is considered dead after this time, since a live one has an event at least
-   * every five minutes.
-   */
+  /// An event stream is considered dead after this time, since a live one has an event at least
+  /// every five minutes.
   private static final long LIVE_MS = Duration.ofMinutes(6).toMillis();
 
   final Keyrings keyrings;
@@ -38,16 +34,14 @@ final class KeyExchange {
   private final Audiences audiences;
   final GrantReader grants;
 
-  /** The sequence number of the event stream's current connection, from 1; 0 while disconnected. */
+  /// The sequence number of the event stream's current connection, from 1; 0 while disconnected.
   private volatile long connection;
 
   private final AtomicLong connections = new AtomicLong();
   private volatile long lastEventMs;
 
-  /**
-   * @param isAccepted whether the user has accepted a chat. Keys are requested and shared only in
-   *     accepted chats.
-   */
+  /// @param isAccepted whether the user has accepted a chat. Keys are requested and shared only in
+  ///   accepted chats.
   KeyExchange(
       ParleyClientImpl client,
       Device device,
@@ -67,7 +61,7 @@ final class KeyExchange {
     this.sharer = new KeySharer(client, device, contacts, audiences, keyrings, isAccepted);
   }
 
-  /** See {@link EncryptedClient#connection}. */
+  /// See [EncryptedClient#connection].
   long connection() {
     return Math.abs(client.nowMs() - lastEventMs) < LIVE_MS ? connection : 0;
   }
@@ -81,9 +75,7 @@ final class KeyExchange {
     }
   }
 
-  /**
-   * Decrypts a newly arrived grant if keys are missing. Otherwise it is fetched later, on demand.
-   */
+  /// Decrypts a newly arrived grant if keys are missing. Otherwise it is fetched later, on demand.
   void arrived(Recipient chat, Message grant) {
     if (missing.isAnyIn(chat) || known(chat).request.isPending()) {
       requester.update(chat, grants.storeLiveGrant(audiences.forReading(chat), grant));
@@ -105,10 +97,8 @@ final class KeyExchange {
             ring.chat, newest -> newest.add(secret.ownChatKey(), client.address(), null, null));
   }
 
-  /**
-   * Returns a chat's keyring, after a short search of the grants for the given keys if any is
-   * missing.
-   */
+  /// Returns a chat's keyring, after a short search of the grants for the given keys if any is
+  /// missing.
   Keyring keys(Recipient chat, Audience audience, Set<Hash> ids) {
     Keyring ring = known(chat);
     return isOwnDialog(chat) || ids.stream().allMatch(ring::has)
@@ -116,7 +106,7 @@ final class KeyExchange {
         : grants.find(chat, audience, ids, GrantReader.FEW_PAGES);
   }
 
-  /** Records key usage, missing keys and key requests from messages that were just read. */
+  /// Records key usage, missing keys and key requests from messages that were just read.
   void afterReading(Recipient chat, Audience audience, List<ReadMessage> messages) {
     if (isOwnDialog(chat)) {
       return;

@@ -16,12 +16,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The decrypted content of a key grant. A grant is a message addressed to its readers, with the
- * chat keys in one {@link Box} for each.
- *
- * @param seen the first {@link Audience#removals} known to the grant's author
- */
+/// The decrypted content of a key grant. A grant is a message addressed to its readers, with the
+/// chat keys in one [Box] for each.
+///
+/// @param seen the first [Audience#removals] known to the grant's author
 record KeyGrant(List<Hash> seen, List<ChatKey> keys) {
 
   static final int TYPE = 17;
@@ -32,10 +30,8 @@ record KeyGrant(List<Hash> seen, List<ChatKey> keys) {
     seen = List.copyOf(seen.subList(0, Math.min(seen.size(), MAX_SEEN)));
   }
 
-  /**
-   * Encrypts the grant for up to 16 readers. Skips those whose public key HPKE rejects, and returns
-   * empty if none is left.
-   */
+  /// Encrypts the grant for up to 16 readers. Skips those whose public key HPKE rejects, and
+  /// returns empty if none is left.
   Optional<Draft> seal(Hash chat, Address author, Map<Address, Bytes> publicKeys) {
     Bytes head = new ByteWriter().u8(seen.size()).all(seen).toBytes();
     byte[] text = new ByteWriter().all(keys.stream().map(ChatKey::bytes).toList()).toBytes().view();
@@ -52,10 +48,8 @@ record KeyGrant(List<Hash> seen, List<ChatKey> keys) {
                 Draft.control(TYPE, control.toBytes()), Directive.to(boxes.keySet())));
   }
 
-  /**
-   * Decrypts a grant; empty if the message is not one, is malformed, or cannot be decrypted by this
-   * reader.
-   */
+  /// Decrypts a grant; empty if the message is not one, is malformed, or cannot be decrypted by
+  /// this reader.
   static Optional<KeyGrant> open(
       Hash chat, Address author, Draft message, Address reader, UserSecret secret) {
     List<Address> readers = Drafts.directive(message).to();

@@ -7,12 +7,10 @@ import dev.parley.protocol.Hash;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A message that requests missing keys from the other users of a chat. It supersedes its author's
- * earlier requests.
- *
- * @param answers how many users should answer; 0 withdraws the request
- */
+/// A message that requests missing keys from the other users of a chat. It supersedes its author's
+/// earlier requests.
+///
+/// @param answers how many users should answer; 0 withdraws the request
 record KeyRequest(int answers, List<Hash> ids) {
 
   static final int TYPE = 18;
@@ -20,7 +18,7 @@ record KeyRequest(int answers, List<Hash> ids) {
   static final int MAX_ANSWERS = 64;
   static final KeyRequest NONE = new KeyRequest(0, List.of());
 
-  /** Parses a key request; empty if the message is not one, or is malformed. */
+  /// Parses a key request; empty if the message is not one, or is malformed.
   static Optional<KeyRequest> of(Draft message) {
     int length = message.control().length();
     if (message.type() != TYPE || length % Hash.LENGTH != 1 || length / Hash.LENGTH > MAX_IDS) {

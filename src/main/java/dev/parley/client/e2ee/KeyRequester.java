@@ -17,10 +17,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/** Sends and withdraws key requests for chat keys that were not found in any grant. Thread-safe. */
+/// Sends and withdraws key requests for chat keys that were not found in any grant. Thread-safe.
 final class KeyRequester {
 
-  /** The delay before requesting a key, since its grant may still be in transit. */
+  /// The delay before requesting a key, since its grant may still be in transit.
   private static final long WAIT_MS = 5_000;
 
   private static final long RETRY_MS = 60_000;
@@ -36,7 +36,7 @@ final class KeyRequester {
   private final Predicate<Recipient> isAccepted;
   private final ChatLocks locks;
 
-  /** The chats whose key request must be reconciled, with the time since when. */
+  /// The chats whose key request must be reconciled, with the time since when.
   private final Map<Recipient, Long> due = Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
 
   KeyRequester(
@@ -59,10 +59,8 @@ final class KeyRequester {
     this.locks = new ChatLocks(client.procedures());
   }
 
-  /**
-   * Updates a chat's missing keys, and schedules a request if needed. Call it after reading
-   * messages or grants.
-   */
+  /// Updates a chat's missing keys, and schedules a request if needed. Call it after reading
+  /// messages or grants.
   void update(Recipient chat, Keyring ring) {
     missing.removeFound(chat, ring);
     if (ring.request.isPending() && missingKeyIds(chat, ring).isEmpty()) {
@@ -72,10 +70,8 @@ final class KeyRequester {
     }
   }
 
-  /**
-   * Schedules a reconciliation. A blocking client has no timers, and runs it at a later read or
-   * before it closes.
-   */
+  /// Schedules a reconciliation. A blocking client has no timers, and runs it at a later read or
+  /// before it closes.
   private void reconcileAfter(Recipient chat, long delayMs) {
     Long sinceMs = due.putIfAbsent(chat, client.nowMs());
     if (!client.isBlocking() && sinceMs == null) {
@@ -96,7 +92,7 @@ final class KeyRequester {
     locks.start(chat.chat(client.address()), () -> reconcileLocked(chat));
   }
 
-  /** Reconciles all scheduled chats immediately. Returns those with an outstanding key request. */
+  /// Reconciles all scheduled chats immediately. Returns those with an outstanding key request.
   List<Recipient> reconcileAll() {
     List<Recipient> chats;
     synchronized (due) {
@@ -106,10 +102,8 @@ final class KeyRequester {
     return chats.stream().filter(this::reconcile).toList();
   }
 
-  /**
-   * Searches all grants, and then sends or withdraws the key request. Returns whether one is
-   * outstanding. Never fails.
-   */
+  /// Searches all grants, and then sends or withdraws the key request. Returns whether one is
+  /// outstanding. Never fails.
   boolean reconcile(Recipient chat) {
     due.remove(chat);
     return locks.run(chat.chat(client.address()), () -> reconcileLocked(chat));
@@ -132,7 +126,7 @@ final class KeyRequester {
     }
   }
 
-  /** Returns the keys found missing since startup, followed by those of the persisted request. */
+  /// Returns the keys found missing since startup, followed by those of the persisted request.
   private List<Hash> missingKeyIds(Recipient chat, Keyring ring) {
     return Stream.concat(missing.newest(chat).stream(), ring.request.request().ids().stream())
         .filter(id -> !ring.has(id))

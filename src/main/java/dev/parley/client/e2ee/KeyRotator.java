@@ -25,10 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Performs key rotation: creates a chat key, and grants it to every reader who has a public key.
- * The caller must hold the chat's lock.
- */
+/// Performs key rotation: creates a chat key, and grants it to every reader who has a public key.
+/// The caller must hold the chat's lock.
 final class KeyRotator {
 
   private static final int GRANT_BATCH_SIZE = 4;
@@ -38,9 +36,7 @@ final class KeyRotator {
   private final Contacts contacts;
   private final Keyrings keyrings;
 
-  /**
-   * Interrupted rotations. The next attempt resumes with the same key, if that is still current.
-   */
+  /// Interrupted rotations. The next attempt resumes with the same key, if that is still current.
   private final Map<Hash, Rotation> unfinished =
       Collections.synchronizedMap(new BoundedMap<>(MAX_UNFINISHED));
 
@@ -80,7 +76,7 @@ final class KeyRotator {
     return finish(to, rotation);
   }
 
-  /** Starts or resumes a rotation. A new key is persisted before it is granted to anybody. */
+  /// Starts or resumes a rotation. A new key is persisted before it is granted to anybody.
   private Rotation begin(Audience audience, boolean isShared, long retentionMs) {
     long nowMs = client.nowMs();
     Rotation earlier = unfinished.get(audience.chat());

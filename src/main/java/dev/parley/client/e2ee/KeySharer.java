@@ -24,20 +24,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 
-/**
- * Answers the key requests of other users, and grants history keys to members whom the user adds.
- * Thread-safe.
- */
+/// Answers the key requests of other users, and grants history keys to members whom the user adds.
+/// Thread-safe.
 final class KeySharer {
 
   private static final int WAIT_MS_PER_READER = 100;
   private static final int MAX_CHATS = 256;
   private static final int MAX_USERS = 10_000;
 
-  /**
-   * Beyond this, a user's requests wait for the next day. Otherwise planted keys could use up the
-   * granter's quota.
-   */
+  /// Beyond this, a user's requests wait for the next day. Otherwise planted keys could use up the
+  /// granter's quota.
   private static final int MAX_KEYS_PER_USER_AND_DAY = 5_000;
 
   private final ParleyClientImpl client;
@@ -48,10 +44,10 @@ final class KeySharer {
   private final Predicate<Recipient> isAccepted;
   private final ChatLocks locks;
 
-  /** The newest key request of each user seen since startup, by chat. */
+  /// The newest key request of each user seen since startup, by chat.
   private final Map<Recipient, Map<Address, PendingRequest>> pending = new BoundedMap<>(MAX_CHATS);
 
-  /** How many keys were granted in all chats. */
+  /// How many keys were granted in all chats.
   private final Map<UserAndDay, Integer> granted =
       Collections.synchronizedMap(new BoundedMap<>(MAX_USERS));
 
@@ -75,10 +71,8 @@ final class KeySharer {
     this.locks = new ChatLocks(client.procedures());
   }
 
-  /**
-   * Whether a grant answers a key request: it is later, from another user, and addressed only to
-   * the requester.
-   */
+  /// Whether a grant answers a key request: it is later, from another user, and addressed only to
+  /// the requester.
   static boolean isAnswer(Message grant, Address requester, long requestHlc) {
     return grant.type() == KeyGrant.TYPE
         && grant.hlc() > requestHlc
@@ -86,12 +80,10 @@ final class KeySharer {
         && grant.directive().to().equals(List.of(requester));
   }
 
-  /**
-   * Collects the key requests among messages, and answers them in the background.
-   *
-   * @param waits whether to add a random delay, which avoids a thundering herd when all devices see
-   *     a request at once
-   */
+  /// Collects the key requests among messages, and answers them in the background.
+  ///
+  /// @param waits whether to add a random delay, which avoids a thundering herd when all devices
+  ///   see a request at once
   void note(Recipient chat, Audience audience, List<Message> messages, boolean waits) {
     List<Address> requesters = remember(chat, messages);
     if (!waits) {
@@ -106,7 +98,7 @@ final class KeySharer {
     }
   }
 
-  /** Records key requests, and returns the users whose request is new. */
+  /// Records key requests, and returns the users whose request is new.
   private synchronized List<Address> remember(Recipient chat, List<Message> messages) {
     List<Address> requesters = new ArrayList<>();
     for (Message message : messages) {
@@ -132,7 +124,7 @@ final class KeySharer {
         .toList();
   }
 
-  /** Answers the pending key requests of all chats immediately. Never fails. */
+  /// Answers the pending key requests of all chats immediately. Never fails.
   void answerEverywhere() {
     List<Recipient> chats;
     synchronized (this) {
@@ -145,7 +137,7 @@ final class KeySharer {
     }
   }
 
-  /** Answers the pending key requests of one chat in the background. */
+  /// Answers the pending key requests of one chat in the background.
   void answerSoon(Recipient chat) {
     answerSoon(chat, _ -> true);
   }
@@ -158,7 +150,7 @@ final class KeySharer {
     }
   }
 
-  /** Answers key requests. One that fails stays pending, and does not hold up the others. */
+  /// Answers key requests. One that fails stays pending, and does not hold up the others.
   private void answer(Recipient chat, Predicate<Address> requesters) {
     Audience audience = audiences.forReading(chat);
     List<PendingRequest> open =
@@ -204,7 +196,7 @@ final class KeySharer {
     }
   }
 
-  /** How many other readers have answered a request. */
+  /// How many other readers have answered a request.
   private long answersTo(Recipient chat, PendingRequest one) {
     MessageFilter since =
         MessageFilter.since(Long.toString(one.hlc), KeyRequest.MAX_ANSWERS)
@@ -219,10 +211,8 @@ final class KeySharer {
         .count();
   }
 
-  /**
-   * Grants a user all the keys that they are entitled to. Returns false if the user has no public
-   * key yet.
-   */
+  /// Grants a user all the keys that they are entitled to. Returns false if the user has no public
+  /// key yet.
   boolean shareWith(Recipient chat, Address user) {
     Map<Address, Bytes> publicKey =
         contacts.refreshKeys(chat.chat(client.address()), List.of(user));

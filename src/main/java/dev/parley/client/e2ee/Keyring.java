@@ -20,19 +20,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The keys of one chat on a device, with the rules for which may encrypt and which may be granted
- * to whom. It may be mutated only within {@link Keyrings#update}.
- */
+/// The keys of one chat on a device, with the rules for which may encrypt and which may be granted
+/// to whom. It may be mutated only within [Keyrings#update].
 final class Keyring {
 
-  /** The maximum size of {@link StoredKey#missingOps}. */
+  /// The maximum size of [StoredKey#missingOps].
   private static final int MAX_MISSING_OPS = 8;
 
-  /**
-   * Bounds the keyring against flooding. Honest members create a few hundred keys a year, but any
-   * member can grant more.
-   */
+  /// Bounds the keyring against flooding. Honest members create a few hundred keys a year, but any
+  /// member can grant more.
   static final int MAX_KEYS = 8_192;
 
   private static final long MAX_AHEAD_MS = Duration.ofMinutes(2).toMillis();
@@ -41,33 +37,31 @@ final class Keyring {
 
   final Hash chat;
 
-  /** The keys by id, in order of arrival. */
+  /// The keys by id, in order of arrival.
   final Map<Hash, StoredKey> keys = new LinkedHashMap<>();
 
-  /** The users, at the indexes by which the bit sets of a {@link StoredKey} refer to them. */
+  /// The users, at the indexes by which the bit sets of a [StoredKey] refer to them.
   final List<Address> users = new ArrayList<>();
 
-  /** For each user, the start of the one-hour window in which no key is granted to them twice. */
+  /// For each user, the start of the one-hour window in which no key is granted to them twice.
   final Map<Address, Long> givenMs = new LinkedHashMap<>();
 
-  /**
-   * The HLC timestamp of each user's newest key request that needs no further answer from this
-   * device.
-   */
+  /// The HLC timestamp of each user's newest key request that needs no further answer from this
+  /// device.
   final Map<Address, Long> answered = new LinkedHashMap<>();
 
   OwnRequest request = OwnRequest.NONE;
 
   private final Map<Address, Integer> numbers = new HashMap<>();
 
-  /** The fact that an author has encrypted a message with a key. */
+  /// The fact that an author has encrypted a message with a key.
   record Use(Hash keyId, Address author) {}
 
   Keyring(Hash chat) {
     this.chat = chat;
   }
 
-  /** Returns a user's index, assigning one if necessary. */
+  /// Returns a user's index, assigning one if necessary.
   int number(Address user) {
     return numbers.computeIfAbsent(
         user,
@@ -94,16 +88,14 @@ final class Keyring {
     return Optional.ofNullable(keys.get(id)).map(stored -> stored.key);
   }
 
-  /** Whether a user has written in the chat with one of the keys. */
+  /// Whether a user has written in the chat with one of the keys.
   boolean hasWriter(Address user) {
     return keys.values().stream().anyMatch(stored -> contains(stored.writers, user));
   }
 
-  /**
-   * Adds a key, or updates the metadata of a known one.
-   *
-   * @param missingOps see {@link StoredKey#missingOps}
-   */
+  /// Adds a key, or updates the metadata of a known one.
+  ///
+  /// @param missingOps see [StoredKey#missingOps]
   StoredKey add(
       ChatKey key, Address source, @Nullable Hash grant, @Nullable List<Hash> missingOps) {
     StoredKey stored =
@@ -122,7 +114,7 @@ final class Keyring {
     return stored;
   }
 
-  /** Records who has encrypted with a key and, if the key is current, who the readers are. */
+  /// Records who has encrypted with a key and, if the key is current, who the readers are.
   void note(Use use, Audience audience) {
     StoredKey stored = keys.get(use.keyId);
     if (stored == null) {
@@ -134,7 +126,7 @@ final class Keyring {
     }
   }
 
-  /** Whether {@link #note} would add nothing that is worth a write to the disk. */
+  /// Whether [#note] would add nothing that is worth a write to the disk.
   boolean knows(Use use, Audience audience) {
     StoredKey stored = keys.get(use.keyId);
     return stored != null
@@ -143,12 +135,10 @@ final class Keyring {
             || audience.readers().stream().allMatch(reader -> contains(stored.readers, reader)));
   }
 
-  /**
-   * Returns the newest key with which a user may encrypt. Anybody can create a grant, so a key is
-   * trusted only once a current reader has encrypted with it.
-   *
-   * @param retentionMs the nodes' message retention, which also applies to the key's grants
-   */
+  /// Returns the newest key with which a user may encrypt. Anybody can create a grant, so a key is
+  /// trusted only once a current reader has encrypted with it.
+  ///
+  /// @param retentionMs the nodes' message retention, which also applies to the key's grants
   Optional<StoredKey> toWrite(
       Address user, Audience audience, boolean isShared, long nowMs, long retentionMs) {
     return keys.values().stream()
@@ -159,10 +149,8 @@ final class Keyring {
         .max(Comparator.comparingLong(stored -> stored.key.createdMs()));
   }
 
-  /**
-   * Whether a key matches the audience and the sharing mode, and is neither too old nor from the
-   * future.
-   */
+  /// Whether a key matches the audience and the sharing mode, and is neither too old nor from the
+  /// future.
   static boolean isCurrent(
       ChatKey key, Audience audience, boolean isShared, long nowMs, long retentionMs) {
     long ageMs = nowMs - key.createdMs();
@@ -172,12 +160,10 @@ final class Keyring {
         && ageMs <= Math.min(retentionMs / 12, MAX_AGE_MS);
   }
 
-  /**
-   * Returns the keys that may be granted to a user, except those that this device has granted them
-   * in the last hour.
-   *
-   * @param newSecretMs when the user's public key last changed; 0 for never
-   */
+  /// Returns the keys that may be granted to a user, except those that this device has granted them
+  /// in the last hour.
+  ///
+  /// @param newSecretMs when the user's public key last changed; 0 for never
   Map<Hash, ChatKey> keysToShare(Address user, long newSecretMs, Audience audience, long nowMs) {
     Map<Hash, ChatKey> found = new LinkedHashMap<>();
     boolean gave = hasGrantedRecently(user, nowMs);
@@ -190,14 +176,14 @@ final class Keyring {
     return found;
   }
 
-  /** Returns the shared keys without a known writer. Only a key with one is passed on. */
+  /// Returns the shared keys without a known writer. Only a key with one is passed on.
   Stream<ChatKey> sharedWithoutWriter() {
     return keys.values().stream()
         .filter(stored -> stored.key.isShared() && stored.writers.isEmpty())
         .map(stored -> stored.key);
   }
 
-  /** Returns the earliest time at which somebody may encrypt with a key. */
+  /// Returns the earliest time at which somebody may encrypt with a key.
   static long firstUseMs(ChatKey key) {
     return key.createdMs() - MAX_AHEAD_MS;
   }
@@ -219,11 +205,9 @@ final class Keyring {
         || stored.key.isShared() && audience.hasHistory() && knowsEnough;
   }
 
-  /**
-   * Whether a user was recorded as a reader of a key. After a change of the user's public key,
-   * which an attacker may have published, keys more than 30 days older than the change are
-   * excluded.
-   */
+  /// Whether a user was recorded as a reader of a key. After a change of the user's public key,
+  /// which an attacker may have published, keys more than 30 days older than the change are
+  /// excluded.
   boolean isNoted(StoredKey stored, Address user, long newSecretMs) {
     return contains(stored.readers, user) && stored.key.createdMs() >= newSecretMs - MAX_AGE_MS;
   }
@@ -241,7 +225,7 @@ final class Keyring {
     ids.stream().filter(this::has).forEach(id -> requireNonNull(keys.get(id)).given.set(number));
   }
 
-  /** Evicts keys above the limit from the user who has granted the most, unused keys first. */
+  /// Evicts keys above the limit from the user who has granted the most, unused keys first.
   void limit() {
     if (keys.size() <= MAX_KEYS) {
       return;

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a {@link Keyring} from and to the bytes in a device's store. */
+/// Converts a [Keyring] from and to the bytes in a device's store.
 final class KeyringCodec {
 
-  /** Fills a field of the stored format that is no longer used. */
+  /// Fills a field of the stored format that is no longer used.
   private static final long RESERVED = 0;
 
   private KeyringCodec() {}
@@ -44,12 +44,12 @@ final class KeyringCodec {
         .forEach(set -> out.sized(Bytes.of(set.toByteArray())));
   }
 
-  /** Writes a nullable list, prefixed with its size plus one, or with 0 for null. */
+  /// Writes a nullable list, prefixed with its size plus one, or with 0 for null.
   private static void write(ByteWriter out, @Nullable List<Hash> ids) {
     out.u8(ids == null ? 0 : ids.size() + 1).all(ids == null ? List.<Hash>of() : ids);
   }
 
-  /** Decodes a keyring. Empty content yields an empty keyring. */
+  /// Decodes a keyring. Empty content yields an empty keyring.
   static Keyring read(Hash chat, Bytes content) {
     Keyring ring = new Keyring(chat);
     if (content.isEmpty()) {

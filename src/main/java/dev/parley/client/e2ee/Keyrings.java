@@ -15,10 +15,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
-/**
- * The {@link Keyring}s of a device, each in a store of its own. Several processes may use them at
- * the same time. The methods block.
- */
+/// The [Keyring]s of a device, each in a store of its own. Several processes may use them at the
+/// same time. The methods block.
 final class Keyrings {
 
   private static final int CACHED = 256;
@@ -26,9 +24,7 @@ final class Keyrings {
   private final DeviceStore store;
   private final Map<Hash, Keyring> cache = new BoundedMap<>(CACHED);
 
-  /**
-   * The chats whose store has failed. Their keys are kept in memory, so that the user can go on.
-   */
+  /// The chats whose store has failed. Their keys are kept in memory, so that the user can go on.
   private final Map<Hash, Boolean> unsaved = new BoundedMap<>(CACHED);
 
   Keyrings(DeviceStore store) {
@@ -40,7 +36,7 @@ final class Keyrings {
     return cached == null ? reload(chat) : cached;
   }
 
-  /** Reads a keyring again, to pick up the changes of other processes. */
+  /// Reads a keyring again, to pick up the changes of other processes.
   synchronized Keyring reload(Hash chat) {
     try {
       if (!unsaved.containsKey(chat)) {
@@ -52,7 +48,7 @@ final class Keyrings {
     return cache.computeIfAbsent(chat, Keyring::new);
   }
 
-  /** Atomically updates and returns a chat's keyring. Falls back to memory if the store fails. */
+  /// Atomically updates and returns a chat's keyring. Falls back to memory if the store fails.
   synchronized Keyring update(Hash chat, Consumer<Keyring> change) {
     try {
       if (!unsaved.containsKey(chat)) {
@@ -68,7 +64,7 @@ final class Keyrings {
     return copy;
   }
 
-  /** Like {@link #update}, but fails if the store does. */
+  /// Like [#update], but fails if the store does.
   synchronized Keyring save(Hash chat, Consumer<Keyring> change) {
     AtomicReference<Keyring> changed = new AtomicReference<>();
     storeOf(chat)
@@ -83,7 +79,7 @@ final class Keyrings {
     return requireNonNull(changed.get());
   }
 
-  /** Records the use of keys by sent or decrypted messages. */
+  /// Records the use of keys by sent or decrypted messages.
   Keyring note(Audience audience, Collection<Keyring.Use> uses) {
     Keyring known = get(audience.chat());
     List<Keyring.Use> fresh = uses.stream().filter(use -> !known.knows(use, audience)).toList();

@@ -9,17 +9,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The ops of one group in memory. Adding one takes constant time, since they are resolved on
- * demand. Thread-safe.
- */
+/// The ops of one group in memory. Adding one takes constant time, since they are resolved on
+/// demand. Thread-safe.
 final class KnownOps {
   private final Set<Hash> ids = ConcurrentHashMap.newKeySet();
   private final List<MemberOp> appended = new ArrayList<>();
   private History history;
   private ResolvedOps lastResolved = ResolvedOps.NONE;
 
-  /** The cached group, which is cleared when it is out of date. */
+  /// The cached group, which is cleared when it is out of date.
   private @Nullable VerifiedGroup group;
 
   KnownOps(History history) {
@@ -33,12 +31,12 @@ final class KnownOps {
     lastResolved = group.resolved();
   }
 
-  /** Whether all these ops are known. Lock-free, so an event loop may call it. */
+  /// Whether all these ops are known. Lock-free, so an event loop may call it.
   boolean hasAll(List<Hash> ops) {
     return ids.containsAll(ops);
   }
 
-  /** Adds an op, and returns whether it is new. */
+  /// Adds an op, and returns whether it is new.
   synchronized boolean add(MemberOp op) {
     if (!ids.add(op.key())) {
       return false;

@@ -26,13 +26,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The decryption step of the receive path, after the records' signatures have been verified.
- *
- * <p>It checks against the group's ops that each author may post, obtains the chat keys from the
- * keyring or from grants, and decrypts. A message without a key is returned as undecryptable, and
- * {@link KeyExchange} requests the key. Thread-safe; the methods block.
- */
+/// The decryption step of the receive path, after the records' signatures have been verified.
+///
+/// It checks against the group's ops that each author may post, obtains the chat keys from the
+/// keyring or from grants, and decrypts. A message without a key is returned as undecryptable, and
+/// [KeyExchange] requests the key. Thread-safe; the methods block.
 final class MessageReader {
 
   private static final int PAGE = 50;
@@ -45,7 +43,7 @@ final class MessageReader {
   private final KeyExchange exchange;
   private final SkippedMessages skipped = new SkippedMessages();
 
-  /** The ids of the keys whose whole period was read without finding a message of theirs. */
+  /// The ids of the keys whose whole period was read without finding a message of theirs.
   private final Map<Hash, Boolean> neverUsed =
       Collections.synchronizedMap(new BoundedMap<>(Keyring.MAX_KEYS));
 
@@ -57,25 +55,21 @@ final class MessageReader {
     this.exchange = exchange;
   }
 
-  /**
-   * The result of decrypting a batch of records.
-   *
-   * @param all one message for each record that is not addressed to particular users
-   * @param messages those that are authorized and were meant for the user
-   */
+  /// The result of decrypting a batch of records.
+  ///
+  /// @param all one message for each record that is not addressed to particular users
+  /// @param messages those that are authorized and were meant for the user
   record Opened(List<ReadMessage> all, List<ReadMessage> messages) {}
 
-  /** Reads a chat's newest page for its keys and its key requests. */
+  /// Reads a chat's newest page for its keys and its key requests.
   void readNewest(Recipient with) {
     skipped.runBatch(
         await(client.recordPage(with, MessageFilter.latest(PAGE))).records(),
         some -> read(with, some));
   }
 
-  /**
-   * Fetches all keys of a group's history, and reads a message of each, so that they may be passed
-   * on. It skips the periods whose keys are known to be in use.
-   */
+  /// Fetches all keys of a group's history, and reads a message of each, so that they may be passed
+  /// on. It skips the periods whose keys are known to be in use.
   void readHistoryKeys(Recipient group) {
     Audience audience = audiences.forReading(group);
     Hash chat = audience.chat();
@@ -103,7 +97,7 @@ final class MessageReader {
         .forEach(key -> neverUsed.put(key.id(chat), true));
   }
 
-  /** Returns the earliest time, from {@code fromMs} on, at which a key may get its first writer. */
+  /// Returns the earliest time, from `fromMs` on, at which a key may get its first writer.
   private OptionalLong nextPossibleUse(Hash chat, long fromMs) {
     return exchange
         .keyrings
@@ -114,7 +108,7 @@ final class MessageReader {
         .min();
   }
 
-  /** Authorizes and decrypts records. Only authorized messages affect the key exchange. */
+  /// Authorizes and decrypts records. Only authorized messages affect the key exchange.
   Opened read(Recipient with, List<Message> records) {
     List<Message> messages =
         records.stream().filter(message -> !message.directive().isAddressed()).toList();
@@ -144,14 +138,12 @@ final class MessageReader {
     return new Opened(all, applicable);
   }
 
-  /** Decrypts a message with the locally stored keys, without a request. */
+  /// Decrypts a message with the locally stored keys, without a request.
   ReadMessage readOffline(Message message) {
     return open(message, exchange.keyrings.get(message.chat()), 0);
   }
 
-  /**
-   * Returns the cached group, or reloads it if the cached state would reject one of the messages.
-   */
+  /// Returns the cached group, or reloads it if the cached state would reject one of the messages.
   private VerifiedGroup groupOf(Hash chat, List<Message> messages) {
     VerifiedGroup known = groups.find(chat);
     return messages.stream().allMatch(known::accepts) ? known : groups.read(chat);
@@ -176,10 +168,8 @@ final class MessageReader {
         || read.isShared() && requireNonNull(audience).hasHistory();
   }
 
-  /**
-   * Whether a message could take effect. A text from a read-only member of a channel cannot, so its
-   * key is not needed.
-   */
+  /// Whether a message could take effect. A text from a read-only member of a channel cannot, so
+  /// its key is not needed.
   private static boolean mayApply(Message message, @Nullable VerifiedGroup group) {
     return message.type() != Content.Type.TEXT.number() || isByWriter(message, group);
   }
@@ -197,9 +187,7 @@ final class MessageReader {
     return group == null || group.allows(message.kind(), message.author(), message.hlc());
   }
 
-  /**
-   * @param joined the HLC timestamp at which the user became a member; 0 in a dialog
-   */
+  /// @param joined the HLC timestamp at which the user became a member; 0 in a dialog
   private ReadMessage open(Message message, Keyring ring, long joined) {
     if (!SealedControl.isIn(message) || !message.directive().erases().isEmpty()) {
       return plain(message);

@@ -32,20 +32,16 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The encryption step of the send path. It encrypts a draft with the chat's current key, rotating
- * the key if there is none, and passes the ciphertext to {@link ParleyClientImpl} for signing.
- *
- * <p>The request has preconditions on the audience. If the node reports a membership change, the
- * message is encrypted again for the new audience. Thread-safe; the methods block.
- */
+/// The encryption step of the send path. It encrypts a draft with the chat's current key, rotating
+/// the key if there is none, and passes the ciphertext to [ParleyClientImpl] for signing.
+///
+/// The request has preconditions on the audience. If the node reports a membership change, the
+/// message is encrypted again for the new audience. Thread-safe; the methods block.
 final class MessageSender {
 
   private static final int MAX_CHATS = 1_024;
 
-  /**
-   * How often a client without an event stream polls for key requests in a chat to which it sends.
-   */
+  /// How often a client without an event stream polls for key requests in a chat to which it sends.
   private static final long LOOK_MS = Duration.ofMinutes(1).toMillis();
 
   private final ParleyClientImpl client;
@@ -57,7 +53,7 @@ final class MessageSender {
   private final KeyRotator rotator;
   private final ChatLocks locks;
 
-  /** When each chat's newest page was last polled before a send. */
+  /// When each chat's newest page was last polled before a send.
   private final Map<Recipient, Long> polledMs =
       Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
 
@@ -78,7 +74,7 @@ final class MessageSender {
     this.rotator = new KeyRotator(client, contacts, exchange.keyrings);
   }
 
-  /** See {@link EncryptedClient#send(Recipient, Function, Delivery)}. */
+  /// See [EncryptedClient#send(Recipient, Function, Delivery)].
   Sent send(Recipient to, Function<Duration, Draft> compose, Delivery delivery) {
     Sending sending = new Sending(compose, delivery);
     try {
@@ -90,7 +86,7 @@ final class MessageSender {
     }
   }
 
-  /** Adds an expiry directive to a text with a timer, so that nodes delete it too. */
+  /// Adds an expiry directive to a text with a timer, so that nodes delete it too.
   static Draft withExpiry(Draft draft, long nowMs) {
     return Drafts.directive(draft).isNone()
             && Content.of(draft) instanceof Content.Text text
@@ -99,7 +95,7 @@ final class MessageSender {
         : draft;
   }
 
-  /** The state of one send across its retries. */
+  /// The state of one send across its retries.
   private final class Sending {
 
     private final Function<Duration, Draft> compose;
@@ -107,13 +103,11 @@ final class MessageSender {
     @LateInit private ChatKey key;
     @LateInit private Draft sealed;
 
-    /**
-     * Set if a node may have stored {@link #sealed}. Retries must then send the same ciphertext, to
-     * stay idempotent.
-     */
+    /// Set if a node may have stored [#sealed]. Retries must then send the same ciphertext, to stay
+    /// idempotent.
     private @Nullable UnconfirmedException lost;
 
-    /** Whether the node lacks the grant of {@link #key}. */
+    /// Whether the node lacks the grant of [#key].
     private boolean isGrantLost;
 
     Sending(Function<Duration, Draft> compose, Delivery delivery) {
@@ -129,10 +123,8 @@ final class MessageSender {
       return new SentImpl(receipt, true, key.isShared(), contacts.keyless(audience.readers()));
     }
 
-    /**
-     * Composes and validates the plaintext, so that an oversized message fails before any key
-     * rotation.
-     */
+    /// Composes and validates the plaintext, so that an oversized message fails before any key
+    /// rotation.
     private Draft content(Audience audience) {
       Draft draft = withExpiry(compose.apply(audience.timer()), client.nowMs());
       if (!Drafts.directive(draft).isErasable()) {
@@ -142,7 +134,7 @@ final class MessageSender {
       return draft;
     }
 
-    /** Whether to encrypt with a key that later members may get. */
+    /// Whether to encrypt with a key that later members may get.
     private boolean isShared(Draft content, Audience audience) {
       Content.Type type = Content.Type.of(content.type());
       return audience.hasHistory()
@@ -183,10 +175,8 @@ final class MessageSender {
               requireNonNull(lost), to.to(), sealed, delivery.concern(), to.conditions()));
     }
 
-    /**
-     * Stops encrypting with a key whose grant the node has lost, since other members could not
-     * obtain it.
-     */
+    /// Stops encrypting with a key whose grant the node has lost, since other members could not
+    /// obtain it.
     private void retire(Hash chat) {
       exchange.keyrings.update(
           chat,
@@ -213,17 +203,15 @@ final class MessageSender {
         : locks.run(chat, () -> findOrCreate(to, isShared, concern, retentionMs));
   }
 
-  /**
-   * Whether to poll the chat's newest page for key requests: at the first send, and periodically
-   * without an event stream.
-   */
+  /// Whether to poll the chat's newest page for key requests: at the first send, and periodically
+  /// without an event stream.
   private boolean mustPoll(Recipient chat) {
     Long lastMs = polledMs.get(chat);
     return lastMs == null
         || exchange.connection() == 0 && Math.abs(client.nowMs() - lastMs) >= LOOK_MS;
   }
 
-  /** Rotates the chat key, unless the newest messages show that another member already has. */
+  /// Rotates the chat key, unless the newest messages show that another member already has.
   private StoredKey findOrCreate(
       Audiences.Destination to, boolean isShared, WriteConcern concern, long retentionMs) {
     polledMs.put(to.to(), client.nowMs());

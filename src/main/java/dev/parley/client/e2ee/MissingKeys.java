@@ -14,10 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/**
- * Tracks, in memory, the chat keys that messages reference but the device does not have.
- * Thread-safe.
- */
+/// Tracks, in memory, the chat keys that messages reference but the device does not have.
+/// Thread-safe.
 final class MissingKeys {
 
   private static final int MAX_CHATS = 256;
@@ -26,13 +24,11 @@ final class MissingKeys {
   private static final Comparator<Need> NEWEST_FIRST =
       Comparator.comparingLong(Need::hlc).reversed().thenComparing(Need::keyId);
 
-  /**
-   * The missing keys, bounded per chat and author so that one member's bogus ids cannot evict the
-   * others.
-   */
+  /// The missing keys, bounded per chat and author so that one member's bogus ids cannot evict the
+  /// others.
   private final Map<Recipient, Map<Address, List<Need>>> byChat = new BoundedMap<>(MAX_CHATS);
 
-  /** For each chat, the value of {@link #arrivals} when a missing key last came. */
+  /// For each chat, the value of [#arrivals] when a missing key last came.
   private final Map<Recipient, Long> lastArrival = new BoundedMap<>(MAX_CHATS);
 
   private final List<Consumer<Recipient>> listeners = new CopyOnWriteArrayList<>();
@@ -53,12 +49,12 @@ final class MissingKeys {
     }
   }
 
-  /** See {@link EncryptedClient#onKeys}. */
+  /// See [EncryptedClient#onKeys].
   void onArrival(Consumer<Recipient> listener) {
     listeners.add(listener);
   }
 
-  /** Removes the keys that a keyring now has, and notifies the listeners if there were any. */
+  /// Removes the keys that a keyring now has, and notifies the listeners if there were any.
   void removeFound(Recipient chat, Keyring ring) {
     if (remove(chat, ring)) {
       listeners.forEach(listener -> listener.accept(chat));
@@ -88,7 +84,7 @@ final class MissingKeys {
     return byChat.containsKey(chat);
   }
 
-  /** Returns the key ids to request, round-robin across authors and newest first. */
+  /// Returns the key ids to request, round-robin across authors and newest first.
   synchronized List<Hash> newest(Recipient chat) {
     Collection<List<Need>> all = byChat.getOrDefault(chat, Map.of()).values();
     return IntStream.range(0, KeyRequest.MAX_IDS)

@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import dev.parley.base.ParleyException;
 import dev.parley.base.Preview;
 
-/** This device cannot encrypt, because it does not have the user's keys. */
+/// This device cannot encrypt, because it does not have the user's keys.
 @Preview
 public final class MissingKeysException extends ParleyException {
 

@@ -4,7 +4,7 @@ import dev.parley.base.ParleyException;
 import dev.parley.base.Preview;
 import dev.parley.protocol.Address;
 
-/** A message to a dialog was not sent, because the other user has no key for encrypted messages. */
+/// A message to a dialog was not sent, because the other user has no key for encrypted messages.
 @Preview
 public final class NoEncryptionException extends ParleyException {
 
@@ -17,7 +17,7 @@ public final class NoEncryptionException extends ParleyException {
     this.user = user;
   }
 
-  /** Returns the user who could not read the message. */
+  /// Returns the user who could not read the message.
   public Address user() {
     return user;
   }

@@ -6,16 +6,14 @@ import dev.parley.client.ParleyClientImpl;
 import dev.parley.protocol.clock.Hlc;
 import java.time.Duration;
 
-/**
- * Caches the node's message retention, which also applies to grants and key requests. Thread-safe.
- */
+/// Caches the node's message retention, which also applies to grants and key requests. Thread-safe.
 final class NodeRetention {
 
   private static final long FRESH_MS = Duration.ofHours(6).toMillis();
 
   private final ParleyClientImpl client;
 
-  /** The cached retention, which is assumed to be unlimited until the node reports one. */
+  /// The cached retention, which is assumed to be unlimited until the node reports one.
   private volatile long retentionMs = Long.MAX_VALUE;
 
   private volatile long queriedMs;
@@ -24,7 +22,7 @@ final class NodeRetention {
     this.client = client;
   }
 
-  /** Returns the retention in milliseconds, refreshing it from the node a few times a day. */
+  /// Returns the retention in milliseconds, refreshing it from the node a few times a day.
   long find() {
     if (Math.abs(client.nowMs() - queriedMs) < FRESH_MS) {
       return retentionMs;

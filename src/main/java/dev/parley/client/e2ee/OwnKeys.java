@@ -24,10 +24,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/**
- * Manages the user's encryption secret, which all of the user's devices hold, and publishes its
- * public key in the user's identity.
- */
+/// Manages the user's encryption secret, which all of the user's devices hold, and publishes its
+/// public key in the user's identity.
 public final class OwnKeys {
 
   private static final long FIRST_RETRY_MS = 1_000;
@@ -42,33 +40,27 @@ public final class OwnKeys {
     this.device = device;
   }
 
-  /**
-   * Derives a new user's first keys from the same mnemonic as the signing key. They are published
-   * without confirmation, since no other device can have keys.
-   */
+  /// Derives a new user's first keys from the same mnemonic as the signing key. They are published
+  /// without confirmation, since no other device can have keys.
   public static void create(DeviceStore store, Mnemonic words) {
     new Device(store).update(state -> state.withFirstSecret(UserSecret.of(words), false));
   }
 
-  /** Creates random first keys for a new user who has no recovery words, such as a bot. */
+  /// Creates random first keys for a new user who has no recovery words, such as a bot.
   public static void create(DeviceStore store, SecureRandom random) {
     new Device(store).update(state -> state.withFirstSecret(UserSecret.random(random), false));
   }
 
-  /**
-   * Recovers an existing user's secret from the mnemonic. If the node does not know that user,
-   * nothing is published, and the status is {@link KeyStatus.Unpublished}.
-   */
+  /// Recovers an existing user's secret from the mnemonic. If the node does not know that user,
+  /// nothing is published, and the status is [KeyStatus.Unpublished].
   public static void recover(DeviceStore store, Mnemonic words) {
     new Device(store).update(state -> state.withFirstSecret(UserSecret.of(words), true));
   }
 
-  /**
-   * Gives a device the secret that an application keeps for the user.
-   *
-   * @throws UnusableKeyException if the device has another one, which the application could not
-   *     restore
-   */
+  /// Gives a device the secret that an application keeps for the user.
+  ///
+  /// @throws UnusableKeyException if the device has another one, which the application could not
+  ///   restore
   public static void supply(DeviceStore store, byte[] secret) {
     UserSecret supplied = UserSecret.of(secret);
     DeviceState state = new Device(store).update(old -> old.withFirstSecret(supplied, false));
@@ -77,10 +69,8 @@ public final class OwnKeys {
     }
   }
 
-  /**
-   * Returns the key status, cached for up to a day. Tries to publish the first key if that is still
-   * pending.
-   */
+  /// Returns the key status, cached for up to a day. Tries to publish the first key if that is
+  /// still pending.
   public Future<KeyStatus> status() {
     return client.procedures().call(this::findStatus);
   }
@@ -92,7 +82,7 @@ public final class OwnKeys {
         : queryNode();
   }
 
-  /** Retries {@link #status} in the background until a node responds. */
+  /// Retries [#status] in the background until a node responds.
   void publishEventually() {
     if (isRetrying.compareAndSet(false, true)) {
       retryStatus(FIRST_RETRY_MS).onComplete(_ -> isRetrying.set(false));
@@ -118,20 +108,16 @@ public final class OwnKeys {
     }
   }
 
-  /**
-   * Asks the node for the user's identity. Publishes the public key if the identity has none, and
-   * again if the node has an older identity, or a private node has none; never replaces a key that
-   * was made elsewhere.
-   */
+  /// Asks the node for the user's identity. Publishes the public key if the identity has none, and
+  /// again if the node has an older identity, or a private node has none; never replaces a key that
+  /// was made elsewhere.
   public Future<KeyStatus> check() {
     return client.procedures().call(this::queryNode);
   }
 
-  /**
-   * Like {@link #check}, but also republishes the last identity if the node has none and this
-   * device has its key. Use this right after joining a network, where a missing identity is
-   * expected, and no sign that the node hides one.
-   */
+  /// Like [#check], but also republishes the last identity if the node has none and this device has
+  /// its key. Use this right after joining a network, where a missing identity is expected, and no
+  /// sign that the node hides one.
   public Future<KeyStatus> restore() {
     return client.procedures().call(this::queryNodeAndRestore);
   }
@@ -162,10 +148,8 @@ public final class OwnKeys {
     return await(client.node()).isPrivate() ? publishAgain(state) : new KeyStatus.Unpublished(true);
   }
 
-  /**
-   * Fetches the user's own identity. A user who awaits approval cannot read it, but may still
-   * publish one.
-   */
+  /// Fetches the user's own identity. A user who awaits approval cannot read it, but may still
+  /// publish one.
   private Optional<Identity> servedIdentity() {
     try {
       return await(client.identity(client.address()));
@@ -182,12 +166,12 @@ public final class OwnKeys {
     return device.update(state -> state.withOwn(state.own().learn(identity, nowMs).checked(nowMs)));
   }
 
-  /** Learns the user's identity from the node, and publishes nothing. */
+  /// Learns the user's identity from the node, and publishes nothing.
   private DeviceState fetch() {
     return await(client.identity(client.address())).map(this::note).orElseGet(device::state);
   }
 
-  /** Republishes the identity, unless the node is still syncing and may yet receive a newer one. */
+  /// Republishes the identity, unless the node is still syncing and may yet receive a newer one.
   private KeyStatus publishAgain(DeviceState state) {
     if (await(client.isCatchingUp())) {
       return status(state);
@@ -202,7 +186,7 @@ public final class OwnKeys {
     return due(state).map(this::announce).orElseGet(() -> status(state));
   }
 
-  /** The secret whose public key should be published now without asking the user, if any. */
+  /// The secret whose public key should be published now without asking the user, if any.
   private static Optional<UserSecret> due(DeviceState state) {
     Bytes blob = state.own().blob();
     // An identity in a foreign format was published deliberately, and must not be overwritten.
@@ -227,9 +211,7 @@ public final class OwnKeys {
         IdentityBlob.parse(own.blob()).orElse(IdentityBlob.EMPTY).withKey(secret.publicKey()));
   }
 
-  /**
-   * @param change makes the new identity from the known one
-   */
+  /// @param change makes the new identity from the known one
   private KeyStatus replaceIdentity(Function<Contact, IdentityBlob> change) {
     Contact own = device.state().own();
     Bytes blob = change.apply(own).withNameDigest().encode();
@@ -244,7 +226,7 @@ public final class OwnKeys {
             state -> state.withOwn(state.own().learn(blob, receipt.ts()).checked(client.nowMs()))));
   }
 
-  /** Changes the name or the picture in the identity, keeping the key. */
+  /// Changes the name or the picture in the identity, keeping the key.
   void publishProfile(UnaryOperator<IdentityBlob> edit) {
     KeyStatus status = queryNode();
     replaceIdentity(own -> edit.apply(editable(own.blob(), status)));
@@ -262,32 +244,25 @@ public final class OwnKeys {
             () -> new MalformedException("identity", "has a format that this client doesn't know"));
   }
 
-  /**
-   * Publishes this device's keys, or new ones if it has none. For {@link KeyStatus.Unpublished}:
-   * the user says that no other device has any.
-   */
+  /// Publishes this device's keys, or new ones if it has none. For [KeyStatus.Unpublished]: the
+  /// user says that no other device has any.
   public Future<KeyStatus> publish() {
     return publish(_ -> {});
   }
 
-  /**
-   * Like {@link #publish()}, but reports the mnemonic of new keys, as {@link #reset(Consumer)}
-   * does.
-   */
+  /// Like [#publish()], but reports the mnemonic of new keys, as [#reset(Consumer)] does.
   public Future<KeyStatus> publish(Consumer<Mnemonic> show) {
     return client
         .procedures()
         .call(() -> announce(device.state().currentSecret().orElseGet(() -> begin(show))));
   }
 
-  /**
-   * Replaces the user's keys with ones derived from a second twelve-word mnemonic, which the user's
-   * other devices then need. This recovers from a lost secret, but not from a theft. Other users
-   * grant the keys of recent messages again.
-   *
-   * @param show receives the mnemonic, which is not stored. It may block. If it throws, the keys
-   *     are unchanged.
-   */
+  /// Replaces the user's keys with ones derived from a second twelve-word mnemonic, which the
+  /// user's other devices then need. This recovers from a lost secret, but not from a theft. Other
+  /// users grant the keys of recent messages again.
+  ///
+  /// @param show receives the mnemonic, which is not stored. It may block. If it throws, the keys
+  ///   are unchanged.
   public Future<KeyStatus> reset(Consumer<Mnemonic> show) {
     return client.procedures().call(() -> replaceSecret(show));
   }
@@ -297,7 +272,7 @@ public final class OwnKeys {
     return announce(begin(show));
   }
 
-  /** Creates a new secret, and stores it before anybody can encrypt to it. */
+  /// Creates a new secret, and stores it before anybody can encrypt to it.
   private UserSecret begin(Consumer<Mnemonic> show) {
     Mnemonic words = Mnemonic.random(12, SharedRandom.INSTANCE);
     show.accept(words);
@@ -306,12 +281,10 @@ public final class OwnKeys {
     return secret;
   }
 
-  /**
-   * Imports the keys from the user's newest mnemonic, which is the second one after a reset.
-   *
-   * @return fails with {@link MalformedException} if the user's current keys do not derive from the
-   *     mnemonic
-   */
+  /// Imports the keys from the user's newest mnemonic, which is the second one after a reset.
+  ///
+  /// @return fails with [MalformedException] if the user's current keys do not derive from the
+  ///   mnemonic
   public Future<KeyStatus> importMnemonic(Mnemonic words) {
     return client.procedures().call(() -> importSecret(UserSecret.of(words)));
   }

@@ -6,19 +6,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The last key request that this device has sent to a chat.
- *
- * @param hlc the request's HLC timestamp
- */
+/// The last key request that this device has sent to a chat.
+///
+/// @param hlc the request's HLC timestamp
 record OwnRequest(KeyRequest request, long hlc, boolean isAnswered) {
 
   static final OwnRequest NONE = new OwnRequest(KeyRequest.NONE, 0, false);
 
-  /** The shortest time between two requests in a chat. */
+  /// The shortest time between two requests in a chat.
   private static final long MIN_INTERVAL_MS = Duration.ofMinutes(1).toMillis();
 
-  /** More than one, so that no single member can suppress the others' answers with a junk grant. */
+  /// More than one, so that no single member can suppress the others' answers with a junk grant.
   private static final int FIRST_ANSWERS = 2;
 
   boolean isPending() {
@@ -29,11 +27,9 @@ record OwnRequest(KeyRequest request, long hlc, boolean isAnswered) {
     return new OwnRequest(request, hlc, true);
   }
 
-  /**
-   * The request that has to replace this one; empty if it may stay.
-   *
-   * @param retentionMs how long nodes keep a message
-   */
+  /// The request that has to replace this one; empty if it may stay.
+  ///
+  /// @param retentionMs how long nodes keep a message
   Optional<KeyRequest> next(List<Hash> missing, long nowMs, long retentionMs) {
     if (missing.isEmpty()) {
       return isPending() ? Optional.of(KeyRequest.NONE) : Optional.empty();
@@ -46,7 +42,7 @@ record OwnRequest(KeyRequest request, long hlc, boolean isAnswered) {
         : Optional.of(new KeyRequest(answers, missing));
   }
 
-  /** Returns how long the rate limit delays the next request. A withdrawal is never delayed. */
+  /// Returns how long the rate limit delays the next request. A withdrawal is never delayed.
   long waitMs(KeyRequest next, long nowMs) {
     return next.answers() == 0
         ? 0

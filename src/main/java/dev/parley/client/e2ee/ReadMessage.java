@@ -5,43 +5,37 @@ import dev.parley.client.content.Draft;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Message;
 
-/**
- * A message after decryption.
- *
- * @param message the message with the decrypted content, which its id and signature do not cover
- * @param record the message as the node stores it
- */
+/// A message after decryption.
+///
+/// @param message the message with the decrypted content, which its id and signature do not cover
+/// @param record the message as the node stores it
 public record ReadMessage(Message message, Message record, Protection protection) {
 
-  /** The {@code msg_type} of the messages that sync settings between a user's devices. */
+  /// The `msg_type` of the messages that sync settings between a user's devices.
   public static final int SHARED_SETTINGS = 16;
 
-  /** The {@code msg_type} of the messages by which a device is linked and gets the history. */
+  /// The `msg_type` of the messages by which a device is linked and gets the history.
   public static final int LINKING = 9;
 
-  /** The {@code msg_type} of the messages by which a device asks for keys. */
+  /// The `msg_type` of the messages by which a device asks for keys.
   public static final int KEY_REQUEST = KeyRequest.TYPE;
 
   private static final int SEALED = 3;
   private static final int LAST_RESERVED = 9;
 
-  /**
-   * Returns the outer {@code msg_type} of an encrypted record, which reveals only whether it
-   * contains a text.
-   */
+  /// Returns the outer `msg_type` of an encrypted record, which reveals only whether it contains a
+  /// text.
   public static int sealedType(int inner) {
     return inner == Content.Type.TEXT.number() ? inner : SEALED;
   }
 
-  /** Whether a {@code msg_type} is reserved for encryption. */
+  /// Whether a `msg_type` is reserved for encryption.
   private static boolean isReserved(int number) {
     return number > Content.Type.TEXT.number() && number <= LAST_RESERVED;
   }
 
-  /**
-   * Whether this is an ephemeral message, or one about shared settings or keys, which is delivered
-   * to neither people nor bots.
-   */
+  /// Whether this is an ephemeral message, or one about shared settings or keys, which is delivered
+  /// to neither people nor bots.
   public boolean isForDevices() {
     return isSharedSettings()
         || message.type() == KeyRequest.TYPE
@@ -49,21 +43,19 @@ public record ReadMessage(Message message, Message record, Protection protection
         || message.directive().isEphemeral();
   }
 
-  /**
-   * Like {@link #isForDevices}, but includes device linking, and excludes key requests, which a
-   * device stores until it has answered them.
-   */
+  /// Like [#isForDevices], but includes device linking, and excludes key requests, which a device
+  /// stores until it has answered them.
   public boolean isOnlyForDevices() {
     boolean isLinking = record.type() == LINKING && record.author().equals(record.peer());
     return isLinking || isForDevices() && message.type() != KeyRequest.TYPE;
   }
 
-  /** Whether this message has the type of shared settings, regardless of its chat. */
+  /// Whether this message has the type of shared settings, regardless of its chat.
   public boolean isSharedSettings() {
     return message.type() == SHARED_SETTINGS;
   }
 
-  /** Returns a copy with the text and the control field removed. */
+  /// Returns a copy with the text and the control field removed.
   public ReadMessage withoutContent() {
     Message empty =
         Message.stored(
@@ -85,10 +77,8 @@ public record ReadMessage(Message message, Message record, Protection protection
         : Content.of(Draft.of(message));
   }
 
-  /**
-   * Whether to hide the message from the user: it is a control message between clients, a change of
-   * another message, or a non-text message whose key is missing.
-   */
+  /// Whether to hide the message from the user: it is a control message between clients, a change
+  /// of another message, or a non-text message whose key is missing.
   public boolean isSilent() {
     Content.Type type = content().type();
     boolean isForOthers = isKeyMissing() && message.type() != Content.Type.TEXT.number();
@@ -113,17 +103,17 @@ public record ReadMessage(Message message, Message record, Protection protection
         || isForDevices();
   }
 
-  /** Whether the message is undecryptable because its key is missing. */
+  /// Whether the message is undecryptable because its key is missing.
   public boolean isKeyMissing() {
     return isUnreadable(Protection.Reason.NO_KEY) || isUnreadable(Protection.Reason.WAITING);
   }
 
-  /** Whether the message's key is missing, but could still arrive. */
+  /// Whether the message's key is missing, but could still arrive.
   public boolean awaitsKey() {
     return isKeyMissing() && SealedControl.of(record).isPresent();
   }
 
-  /** Whether the message uses a shared key. This is known even if it is undecryptable. */
+  /// Whether the message uses a shared key. This is known even if it is undecryptable.
   public boolean isShared() {
     return protection instanceof Protection.Encrypted how
         ? how.isShared()

@@ -20,24 +20,20 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/**
- * Records the new readers of a group until the user has been notified. It diffs the readers after
- * each change, since an op can be backdated, and an invalidated removal or a roster change creates
- * a reader without any add. The methods block.
- */
+/// Records the new readers of a group until the user has been notified. It diffs the readers after
+/// each change, since an op can be backdated, and an invalidated removal or a roster change creates
+/// a reader without any add. The methods block.
 final class ReaderLog {
 
-  /** A user's access to a group. The ordinals are persisted, so do not reorder the constants. */
+  /// A user's access to a group. The ordinals are persisted, so do not reorder the constants.
   private enum Access {
     NONE,
-    /** A member who gets no keys because of the roster. */
+    /// A member who gets no keys because of the roster.
     EXCLUDED,
     READER
   }
 
-  /**
-   * @param arrivedMs when the user was found to be a new reader; 0 if there is nothing to report
-   */
+  /// @param arrivedMs when the user was found to be a new reader; 0 if there is nothing to report
   private record Row(Access access, long arrivedMs) {}
 
   private final GroupCache disk;
@@ -48,7 +44,7 @@ final class ReaderLog {
     this.clock = clock;
   }
 
-  /** Compares the members with the previous ones. The first call for a group starts its log. */
+  /// Compares the members with the previous ones. The first call for a group starts its log.
   void noteMembers(Hash chat, GroupState state) {
     if (state.group() == null || state.group().kind() == ChatKind.NETWORK) {
       return;
@@ -74,7 +70,7 @@ final class ReaderLog {
         });
   }
 
-  /** Notes which of the members get keys. */
+  /// Notes which of the members get keys.
   void noteReaders(Hash chat, GroupState state, Set<Address> readers) {
     noteMembers(chat, state);
     change(
@@ -90,7 +86,7 @@ final class ReaderLog {
             }));
   }
 
-  /** Returns the unreported arrivals of some users, oldest first, and marks them as reported. */
+  /// Returns the unreported arrivals of some users, oldest first, and marks them as reported.
   List<NewReader> take(Hash chat, Predicate<Address> users) {
     Map<Address, NewReader> taken = new TreeMap<>();
     change(

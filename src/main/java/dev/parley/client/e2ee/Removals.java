@@ -22,10 +22,8 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Finds the ops that may have revoked somebody's access to a group. Each new one forces a rotation
- * of the group's shared keys.
- */
+/// Finds the ops that may have revoked somebody's access to a group. Each new one forces a rotation
+/// of the group's shared keys.
 final class Removals {
 
   private static final Comparator<MemberOp> OLDEST_FIRST =
@@ -33,10 +31,8 @@ final class Removals {
 
   private Removals() {}
 
-  /**
-   * Returns the heads, which cover all ops of admins, followed by the leaves, resignations and
-   * roster removals, newest first.
-   */
+  /// Returns the heads, which cover all ops of admins, followed by the leaves, resignations and
+  /// roster removals, newest first.
   static List<Hash> of(List<MemberOp> ops, GroupState state, Roster roster) {
     Stream<Hash> others =
         Stream.concat(
@@ -47,7 +43,7 @@ final class Removals {
     return Stream.concat(state.heads().stream().sorted(), others).distinct().toList();
   }
 
-  /** Returns, for each authorized add of a person, the first op that revokes it. */
+  /// Returns, for each authorized add of a person, the first op that revokes it.
   static List<MemberOp> firstRevokers(List<MemberOp> ops, GroupState state) {
     Set<Hash> ids = new HashSet<>();
     for (Membership membership : state.users().values()) {
@@ -62,7 +58,7 @@ final class Removals {
     return ops.stream().filter(op -> ids.contains(op.key())).toList();
   }
 
-  /** For each retired key, its first leave with a successor, or else the oldest replacing link. */
+  /// For each retired key, its first leave with a successor, or else the oldest replacing link.
   static Collection<MemberOp> retirements(
       List<MemberOp> ops, GroupState state, Predicate<Address> isRetired) {
     Map<Address, MemberOp> first = new HashMap<>();
@@ -83,7 +79,7 @@ final class Removals {
     return first.values();
   }
 
-  /** Returns the ids of the ops whose ancestors are all in the list. */
+  /// Returns the ids of the ops whose ancestors are all in the list.
   static Set<Hash> withAllAncestors(List<MemberOp> ops) {
     Map<Hash, List<MemberOp>> children = new HashMap<>();
     ops.forEach(op ->

@@ -25,18 +25,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * The ops of a group with their resolved state. New ops that change only their target's grants are
- * applied incrementally: a join, a new link, or an admin's add or removal of a member or a link.
- * All others need the full resolver.
- *
- * @param depths the graph depths of the ops whose ancestors are all present
- */
+/// The ops of a group with their resolved state. New ops that change only their target's grants are
+/// applied incrementally: a join, a new link, or an admin's add or removal of a member or a link.
+/// All others need the full resolver.
+///
+/// @param depths the graph depths of the ops whose ancestors are all present
 record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> depths) {
 
   static final ResolvedOps NONE = of(List.of());
 
-  /** The maximum number of new ops that are applied incrementally. */
+  /// The maximum number of new ops that are applied incrementally.
   private static final int MAX_APPENDED = 4;
 
   static ResolvedOps of(List<MemberOp> ops) {
@@ -48,12 +46,12 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
     return new ResolvedOps(ops, GroupState.of(graph), depths);
   }
 
-  /** Resolves the complete, updated list of the group's ops, incrementally if possible. */
+  /// Resolves the complete, updated list of the group's ops, incrementally if possible.
   ResolvedOps update(List<MemberOp> all) {
     return tryUpdate(all).orElseGet(() -> of(all));
   }
 
-  /** Applies new ops incrementally; empty if they need the full resolver. */
+  /// Applies new ops incrementally; empty if they need the full resolver.
   Optional<ResolvedOps> tryUpdate(List<MemberOp> all) {
     int appended = all.size() - ops.size();
     if (state.group() == null
@@ -85,10 +83,8 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
         new ResolvedOps(all, stateAfter(op, new Seniority(depth, op.id())), nextDepths));
   }
 
-  /**
-   * Whether an op affects only its target: the target has only authorized adds in the op's role,
-   * and a removal descends from all ops that it affects.
-   */
+  /// Whether an op affects only its target: the target has only authorized adds in the op's role,
+  /// and a removal descends from all ops that it affects.
   private boolean concernsOnlyTarget(GroupOp op) {
     Address target = op.target();
     if (op.author().equals(target) || (op.role() != Role.MEMBER && op.role() != Role.INVITATION)) {

@@ -8,14 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A device's copy of the roster of its private network.
- *
- * @param removals the ops that first revoked a person's add, retired a key, or removed a key
- *     without such an add
- * @param cursor the position up to which the node's ops were read, if the device follows the roster
- *     at that node
- */
+/// A device's copy of the roster of its private network.
+///
+/// @param removals the ops that first revoked a person's add, retired a key, or removed a key
+///   without such an add
+/// @param cursor the position up to which the node's ops were read, if the device follows the
+///   roster at that node
 record Roster(
     List<MemberOp> ops,
     KeyChanges changes,

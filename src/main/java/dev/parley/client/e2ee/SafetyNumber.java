@@ -7,10 +7,8 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/**
- * The number that two people compare to rule out a man-in-the-middle attack. It derives from their
- * addresses, whose keys sign all their other keys, so it never changes.
- */
+/// The number that two people compare to rule out a man-in-the-middle attack. It derives from their
+/// addresses, whose keys sign all their other keys, so it never changes.
 public final class SafetyNumber {
 
   private static final int GROUPS = 6;
@@ -19,10 +17,8 @@ public final class SafetyNumber {
 
   private SafetyNumber() {}
 
-  /**
-   * Computes the safety number: 30 digits per address, in groups of five, regardless of argument
-   * order.
-   */
+  /// Computes the safety number: 30 digits per address, in groups of five, regardless of argument
+  /// order.
   public static String of(Address... people) {
     Address[] sorted = people.clone();
     Arrays.sort(sorted);

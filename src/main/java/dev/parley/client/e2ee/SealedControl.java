@@ -15,12 +15,10 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Message;
 import java.util.Optional;
 
-/**
- * The ciphertext envelope of a message, carried in the control field of its record.
- *
- * @param isShared whether the chat key is a shared key
- * @param salt makes the derived cipher key unique to this message
- */
+/// The ciphertext envelope of a message, carried in the control field of its record.
+///
+/// @param isShared whether the chat key is a shared key
+/// @param salt makes the derived cipher key unique to this message
 record SealedControl(boolean isShared, Hash keyId, Bytes salt, Bytes box) {
 
   static final int SALT_BYTES = 16;
@@ -29,19 +27,19 @@ record SealedControl(boolean isShared, Hash keyId, Bytes salt, Bytes box) {
   private static final int VERSION = 2;
   private static final int BEGINNING = 2 + 1 + 1;
 
-  /** Whether a message is encrypted, in any version of the format. */
+  /// Whether a message is encrypted, in any version of the format.
   static boolean isIn(Message message) {
     return message.textUtf8().length == 0 && isIn(message.control());
   }
 
-  /** Whether the control of a message without text is an encrypted message. */
+  /// Whether the control of a message without text is an encrypted message.
   static boolean isIn(Bytes control) {
     return control.length() > BEGINNING
         && control.at(0) == PROFILE.at(0)
         && control.at(1) == PROFILE.at(1);
   }
 
-  /** Parses the envelope; empty unless the message is encrypted in this version of the format. */
+  /// Parses the envelope; empty unless the message is encrypted in this version of the format.
   static Optional<SealedControl> of(Message message) {
     return isIn(message) ? parse(message.control()) : Optional.empty();
   }
@@ -58,7 +56,7 @@ record SealedControl(boolean isShared, Hash keyId, Bytes salt, Bytes box) {
         : Optional.empty();
   }
 
-  /** Why an encrypted message cannot be parsed. */
+  /// Why an encrypted message cannot be parsed.
   static Protection.Reason whyNotParsed(Bytes control) {
     int version = Byte.toUnsignedInt(control.at(PROFILE.length()));
     if (version == VERSION) {
@@ -67,7 +65,7 @@ record SealedControl(boolean isShared, Hash keyId, Bytes salt, Bytes box) {
     return version < VERSION ? Protection.Reason.NO_KEY : Protection.Reason.NEWER;
   }
 
-  /** Encrypts a message. Its directive stays in the clear, for nodes to read. */
+  /// Encrypts a message. Its directive stays in the clear, for nodes to read.
   static Draft seal(ChatKey key, Hash chat, Address author, Draft content) {
     byte[] salt = new byte[SALT_BYTES];
     SharedRandom.INSTANCE.nextBytes(salt);
@@ -76,7 +74,7 @@ record SealedControl(boolean isShared, Hash keyId, Bytes salt, Bytes box) {
         Draft.of("", ReadMessage.sealedType(content.type()), control), Drafts.directive(content));
   }
 
-  /** Encrypts with a given salt, which must not be used twice. */
+  /// Encrypts with a given salt, which must not be used twice.
   static Bytes seal(ChatKey key, Hash chat, Address author, Draft content, Bytes salt) {
     byte[] header = header(key.isShared(), key.id(chat), salt);
     byte[] box =
@@ -85,10 +83,8 @@ record SealedControl(boolean isShared, Hash keyId, Bytes salt, Bytes box) {
     return new ByteWriter().bytes(header).bytes(box).toBytes();
   }
 
-  /**
-   * Decrypts the message; throws {@link MalformedException} unless it authenticates for this key,
-   * chat and author.
-   */
+  /// Decrypts the message; throws [MalformedException] unless it authenticates for this key, chat
+  /// and author.
   Draft open(ChatKey key, Hash chat, Address author) {
     if (key.isShared() != isShared || !key.id(chat).equals(keyId)) {
       throw new MalformedException("key", "is not the one that the message names");

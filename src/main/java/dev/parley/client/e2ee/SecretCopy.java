@@ -18,26 +18,22 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps a copy of the user's secret in the key file, encrypted with that file's signing key, so
- * that a device with the file needs no mnemonic. It decorates a {@link DeviceStore}, and updates
- * the copy when the secret changes.
- */
+/// Keeps a copy of the user's secret in the key file, encrypted with that file's signing key, so
+/// that a device with the file needs no mnemonic. It decorates a [DeviceStore], and updates the
+/// copy when the secret changes.
 public final class SecretCopy implements DeviceStore {
 
   private static final int SALT_BYTES = 16;
 
-  /**
-   * The value written to the legacy field "epoch". Other values, from earlier versions, are equally
-   * readable.
-   */
+  /// The value written to the legacy field "epoch". Other values, from earlier versions, are
+  /// equally readable.
   private static final long EPOCH = 1;
 
   private final DeviceStore store;
   private final SigningKey key;
   private final Consumer<JsonObject> save;
 
-  /** The secret in the key file. */
+  /// The secret in the key file.
   private volatile @Nullable UserSecret copied;
 
   private SecretCopy(DeviceStore store, SigningKey key, Consumer<JsonObject> save) {
@@ -46,15 +42,13 @@ public final class SecretCopy implements DeviceStore {
     this.save = save;
   }
 
-  /**
-   * Reconciles the secrets of a device and of its key file, and returns a store that keeps them in
-   * sync.
-   *
-   * @param copy the encrypted secret from the key file
-   * @param save writes a new copy into the key file
-   * @throws MalformedException if the copy is damaged, and the device has no secret to repair it
-   *     with
-   */
+  /// Reconciles the secrets of a device and of its key file, and returns a store that keeps them in
+  /// sync.
+  ///
+  /// @param copy the encrypted secret from the key file
+  /// @param save writes a new copy into the key file
+  /// @throws MalformedException if the copy is damaged, and the device has no secret to repair it
+  ///   with
   public static DeviceStore keep(
       DeviceStore store, SigningKey key, @Nullable JsonObject copy, Consumer<JsonObject> save) {
     SecretCopy keeping = new SecretCopy(store, key, save);
@@ -101,10 +95,8 @@ public final class SecretCopy implements DeviceStore {
     return store.read();
   }
 
-  /**
-   * Writes the key file under the store's lock, so that an older secret cannot overwrite a newer
-   * one.
-   */
+  /// Writes the key file under the store's lock, so that an older secret cannot overwrite a newer
+  /// one.
   @Override
   public Bytes update(UnaryOperator<Bytes> change) {
     return store.update(before -> {

@@ -13,17 +13,15 @@ import java.util.Optional;
 import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
 import org.jspecify.annotations.Nullable;
 
-/** The secret that all devices of a user hold. It decrypts the key grants addressed to the user. */
+/// The secret that all devices of a user hold. It decrypts the key grants addressed to the user.
 public final class UserSecret {
 
   static final int BYTES = 32;
 
   private final byte[] secret;
 
-  /**
-   * The key pair and its digest are computed lazily, since most commands need neither and would
-   * start more slowly.
-   */
+  /// The key pair and its digest are computed lazily, since most commands need neither and would
+  /// start more slowly.
   private @Nullable AsymmetricCipherKeyPair keyPair;
 
   private @Nullable Hash keyDigest;
@@ -40,7 +38,7 @@ public final class UserSecret {
     return new UserSecret(secret, null);
   }
 
-  /** A secret whose {@link #keyDigest} was stored with it. */
+  /// A secret whose [#keyDigest] was stored with it.
   static UserSecret of(byte[] secret, @Nullable Hash keyDigest) {
     return new UserSecret(secret, keyDigest);
   }
@@ -70,7 +68,7 @@ public final class UserSecret {
     return Box.publicKey(keyPair());
   }
 
-  /** See {@link Contact#digestOf}. */
+  /// See [Contact#digestOf].
   synchronized Hash keyDigest() {
     if (keyDigest == null) {
       keyDigest = Contact.digestOf(publicKey());
@@ -78,15 +76,13 @@ public final class UserSecret {
     return keyDigest;
   }
 
-  /** The key of the user's own dialog, which needs no grant. */
+  /// The key of the user's own dialog, which needs no grant.
   ChatKey ownChatKey() {
     return ChatKey.of(
         Hash.of(new byte[Hash.LENGTH]), 0, false, Hkdf.derive(null, secret, "self", BYTES));
   }
 
-  /**
-   * Decrypts a message of the user's own dialog; empty unless it was encrypted with this secret.
-   */
+  /// Decrypts a message of the user's own dialog; empty unless it was encrypted with this secret.
   public Optional<Draft> decryptOwn(Message message) {
     try {
       return SealedControl.of(message)
@@ -106,7 +102,7 @@ public final class UserSecret {
     return Arrays.hashCode(secret);
   }
 
-  /** Hides the secret, so that a log never contains it. */
+  /// Hides the secret, so that a log never contains it.
   @Override
   public String toString() {
     return "UserSecret";

@@ -29,13 +29,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state of a group, computed from its signed ops without trusting the node.
- *
- * @param state the state, excluding the node of a listed group
- * @param history the ops that the state was computed from
- * @param resolved the basis for resolving later ops incrementally
- */
+/// The state of a group, computed from its signed ops without trusting the node.
+///
+/// @param state the state, excluding the node of a listed group
+/// @param history the ops that the state was computed from
+/// @param resolved the basis for resolving later ops incrementally
 record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
 
   private static final int MAX_UNAUTHORIZED_JOINS = 1_000;
@@ -51,11 +49,9 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
         state, kept, kept.ops().size() == history.ops().size() ? resolved : ResolvedOps.NONE);
   }
 
-  /**
-   * Prunes a flood of unauthorized joins, although a device otherwise keeps ops that the node no
-   * longer lists. That is safe: joins revoke nothing, and the node lists them again if they become
-   * authorized.
-   */
+  /// Prunes a flood of unauthorized joins, although a device otherwise keeps ops that the node no
+  /// longer lists. That is safe: joins revoke nothing, and the node lists them again if they become
+  /// authorized.
   private static History withoutUnauthorizedJoins(History history, GroupState state) {
     Set<Hash> named = new HashSet<>();
     history.ops().forEach(op -> named.addAll(op.prev()));
@@ -95,11 +91,9 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
     return members;
   }
 
-  /**
-   * Returns the members, ordered by address, without obsolete keys.
-   *
-   * @param reads the members' read positions, which are not part of the ops
-   */
+  /// Returns the members, ordered by address, without obsolete keys.
+  ///
+  /// @param reads the members' read positions, which are not part of the ops
   List<Member> members(Map<Address, @Nullable ReadPosition> reads, KeyChanges keyChanges) {
     Set<Address> members = members();
     keyChanges.obsoleteAmong(members).forEach(members::remove);
@@ -139,7 +133,7 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
     }
   }
 
-  /** Whether a message's author is authorized to post or, in a channel, to respond. */
+  /// Whether a message's author is authorized to post or, in a channel, to respond.
   boolean accepts(Message message) {
     return message.kind() == kind()
         && state
@@ -147,7 +141,7 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
             .hasOrHad(state.requireGroup()::maySend, message.hlc());
   }
 
-  /** Whether an author is a member (in a channel: an admin) now, or was one at an HLC timestamp. */
+  /// Whether an author is a member (in a channel: an admin) now, or was one at an HLC timestamp.
   boolean allows(ChatKind kind, Address author, long hlc) {
     return kind == kind() && state.membership(author).hasOrHad(state.requireGroup()::mayWrite, hlc);
   }

@@ -24,7 +24,7 @@ import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** A cache of {@link VerifiedGroup}s. After a minute, the node is asked for newer ops. */
+/// A cache of [VerifiedGroup]s. After a minute, the node is asked for newer ops.
 final class VerifiedGroups {
 
   private static final int MAX = 256;
@@ -37,19 +37,15 @@ final class VerifiedGroups {
   private final ToLongBiFunction<Hash, Address> newestText;
   private final Map<Hash, Entry> memory = Collections.synchronizedMap(new BoundedMap<>(MAX));
 
-  /** The groups with an op that could not be applied when they were last fetched. */
+  /// The groups with an op that could not be applied when they were last fetched.
   private final Map<Hash, UntrustedResponseException> suspended =
       Collections.synchronizedMap(new BoundedMap<>(MAX));
 
-  /**
-   * @param readMs when the ops were last fetched; 0 if the entry has been invalidated
-   */
+  /// @param readMs when the ops were last fetched; 0 if the entry has been invalidated
   private record Entry(KnownOps ops, long readMs, boolean isComplete) {}
 
-  /**
-   * @param added see {@link OpStore#added}
-   * @param newestText see {@link OpStore#newestText}
-   */
+  /// @param added see [OpStore#added]
+  /// @param newestText see [OpStore#newestText]
   VerifiedGroups(
       ParleyClientImpl client,
       GroupCache disk,
@@ -62,10 +58,8 @@ final class VerifiedGroups {
     this.readers = new ReaderLog(disk, client::nowMs);
   }
 
-  /**
-   * Exposes the cache to the group client. It avoids the bounded pool, since a procedure may be
-   * blocked on its results.
-   */
+  /// Exposes the cache to the group client. It avoids the bounded pool, since a procedure may be
+  /// blocked on its results.
   private final class CachedOps implements OpStore {
 
     @Override
@@ -95,9 +89,7 @@ final class VerifiedGroups {
     }
   }
 
-  /**
-   * Stores verified ops of one group without resolving it, provided that its create op is known.
-   */
+  /// Stores verified ops of one group without resolving it, provided that its create op is known.
   synchronized void add(List<MemberOp> ops) {
     Hash chat = ops.getFirst().chat();
     Entry entry = memory.get(chat);
@@ -121,7 +113,7 @@ final class VerifiedGroups {
     }
   }
 
-  /** Whether all these ops are in memory. Does not read the disk. */
+  /// Whether all these ops are in memory. Does not read the disk.
   boolean hasAll(Hash chat, List<Hash> ops) {
     Entry entry = memory.get(chat);
     return entry != null && entry.ops.hasAll(ops);
@@ -131,7 +123,7 @@ final class VerifiedGroups {
     return readers;
   }
 
-  /** Returns a client whose group operations use this cache. */
+  /// Returns a client whose group operations use this cache.
   ParleyClientImpl client() {
     return client;
   }
@@ -143,10 +135,8 @@ final class VerifiedGroups {
         : read(chat);
   }
 
-  /**
-   * Returns a group for sending. A stale entry is fine, since its cursor becomes a precondition of
-   * the send. Fails if the node withholds ops.
-   */
+  /// Returns a group for sending. A stale entry is fine, since its cursor becomes a precondition of
+  /// the send. Fails if the node withholds ops.
   VerifiedGroup forWriting(Hash chat) {
     Entry entry = memory.get(chat);
     return entry != null && entry.readMs != 0 && entry.isComplete
@@ -154,12 +144,12 @@ final class VerifiedGroups {
         : readComplete(chat);
   }
 
-  /** Fetches a group's new ops from the node, and resolves its state. */
+  /// Fetches a group's new ops from the node, and resolves its state.
   VerifiedGroup read(Hash chat) {
     return readWith(chat, List.of());
   }
 
-  /** Like {@link #read}, but also stores verified ops that the node's list may omit. */
+  /// Like [#read], but also stores verified ops that the node's list may omit.
   VerifiedGroup readWith(Hash chat, List<MemberOp> more) {
     long nowMs = client.nowMs();
     History old = known(chat);
@@ -174,15 +164,13 @@ final class VerifiedGroups {
     return group;
   }
 
-  /** Returns why a group's ops could not be applied; null if they could. */
+  /// Returns why a group's ops could not be applied; null if they could.
   @Nullable UntrustedResponseException failureOf(Hash chat) {
     return suspended.get(chat);
   }
 
-  /**
-   * Runs work on a group's ops. An op is never skipped, since it may be a removal: after a failure,
-   * each send fetches the ops again, and fails until they can be applied.
-   */
+  /// Runs work on a group's ops. An op is never skipped, since it may be a removal: after a
+  /// failure, each send fetches the ops again, and fails until they can be applied.
   <T extends @Nullable Object> T applying(Hash chat, Supplier<T> work) {
     try {
       return work.get();
@@ -201,10 +189,8 @@ final class VerifiedGroups {
     return failure;
   }
 
-  /**
-   * Returns the locally known state of a group, without a request. It is for display only: if an op
-   * cannot be applied, it is the state of the last snapshot.
-   */
+  /// Returns the locally known state of a group, without a request. It is for display only: if an
+  /// op cannot be applied, it is the state of the last snapshot.
   @Nullable GroupState knownState(Hash chat) {
     Entry entry = memory.get(chat);
     try {
@@ -214,7 +200,7 @@ final class VerifiedGroups {
     }
   }
 
-  /** Resolves the locally stored ops, incrementally if they are in memory. Makes no request. */
+  /// Resolves the locally stored ops, incrementally if they are in memory. Makes no request.
   VerifiedGroup knownGroup(Hash chat) {
     Entry entry = memory.get(chat);
     return entry == null ? VerifiedGroup.of(disk.read(chat), ResolvedOps.NONE) : entry.ops.group();
@@ -224,13 +210,13 @@ final class VerifiedGroups {
     return memory.get(chat) != null;
   }
 
-  /** Returns the locally stored ops of a group, without a request. */
+  /// Returns the locally stored ops of a group, without a request.
   History known(Hash chat) {
     Entry entry = memory.get(chat);
     return entry == null ? disk.read(chat) : entry.ops.history();
   }
 
-  /** Like {@link #read}, but fails if the node withholds ops. Use it to decide who gets a key. */
+  /// Like [#read], but fails if the node withholds ops. Use it to decide who gets a key.
   VerifiedGroup readComplete(Hash chat) {
     VerifiedGroup group = read(chat);
     group.history().requireComplete();
@@ -255,7 +241,7 @@ final class VerifiedGroups {
     return group;
   }
 
-  /** Invalidates a cached group, so that the next {@link #find} queries the node. */
+  /// Invalidates a cached group, so that the next [#find] queries the node.
   void forget(Hash chat) {
     memory.computeIfPresent(chat, (_, entry) -> new Entry(entry.ops, 0, entry.isComplete));
   }

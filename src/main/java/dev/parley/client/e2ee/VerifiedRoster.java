@@ -20,11 +20,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Follows the roster's signed ops, to know which keys have been removed or retired. A device pins
- * the roster of the first network that it uses (trust on first use), since any node could invent
- * another. Thread-safe.
- */
+/// Follows the roster's signed ops, to know which keys have been removed or retired. A device pins
+/// the roster of the first network that it uses (trust on first use), since any node could invent
+/// another. Thread-safe.
 final class VerifiedRoster {
   private static final long FRESH_MS = Duration.ofMinutes(1).toMillis();
 
@@ -32,9 +30,8 @@ final class VerifiedRoster {
   private final VerifiedGroups groups;
   private final GroupCache disk;
 
-  /**
-   * The cached roster. At a node of another network it has no cursor, but its removals still apply.
-   */
+  /// The cached roster. At a node of another network it has no cursor, but its removals still
+  /// apply.
   private record Known(
       @Nullable Hash network, @Nullable VerifiedGroup group, Roster roster, Roster elsewhere) {
 
@@ -43,18 +40,18 @@ final class VerifiedRoster {
     }
   }
 
-  /** The cached roster, loaded lazily from disk. */
+  /// The cached roster, loaded lazily from disk.
   private @Nullable Known known;
 
-  /** When the roster was last fetched; 0 if it has been invalidated since. */
+  /// When the roster was last fetched; 0 if it has been invalidated since.
   private volatile long queriedMs;
 
-  /** Counts the invalidations, so that a response that was already in flight does not mask one. */
+  /// Counts the invalidations, so that a response that was already in flight does not mask one.
   private final AtomicLong changes = new AtomicLong();
 
   private volatile boolean isElsewhere;
 
-  /** Why an op of the last download could not be applied; null if all were. */
+  /// Why an op of the last download could not be applied; null if all were.
   private volatile @Nullable UntrustedResponseException opFailure;
 
   VerifiedRoster(ParleyClientImpl client, VerifiedGroups groups, GroupCache disk) {
@@ -63,12 +60,12 @@ final class VerifiedRoster {
     this.disk = disk;
   }
 
-  /** Returns the locally known removals and key changes, without a request. */
+  /// Returns the locally known removals and key changes, without a request.
   KeyChanges known() {
     return view().changes();
   }
 
-  /** Returns the locally known roster. The same instance is returned until it changes. */
+  /// Returns the locally known roster. The same instance is returned until it changes.
   Roster view() {
     Known now = load();
     return isElsewhere ? now.elsewhere() : now.roster();
@@ -87,10 +84,8 @@ final class VerifiedRoster {
     return known;
   }
 
-  /**
-   * Returns the roster for sending. A stale copy is fine, since its cursor becomes a precondition
-   * of the send. Fails while an op cannot be applied, since that may be a removal.
-   */
+  /// Returns the roster for sending. A stale copy is fine, since its cursor becomes a precondition
+  /// of the send. Fails while an op cannot be applied, since that may be a removal.
   Roster forWriting() {
     if (opFailure != null) {
       forget();
@@ -106,7 +101,7 @@ final class VerifiedRoster {
     return view();
   }
 
-  /** Returns the roster for displaying messages, including the ops of events. Makes no request. */
+  /// Returns the roster for displaying messages, including the ops of events. Makes no request.
   Roster forReading() {
     Hash network = network();
     if (network != null && groups.isInMemory(network)) {
@@ -115,9 +110,7 @@ final class VerifiedRoster {
     return view();
   }
 
-  /**
-   * Applies the user's own ops and those of events, even if the node refuses to list the roster.
-   */
+  /// Applies the user's own ops and those of events, even if the node refuses to list the roster.
   private synchronized void applyStoredOps() {
     Hash network = network();
     if (network != null
@@ -128,20 +121,16 @@ final class VerifiedRoster {
     }
   }
 
-  /**
-   * Drops the roster cursor from the preconditions of sends, so that an unreadable roster does not
-   * block all chats.
-   */
+  /// Drops the roster cursor from the preconditions of sends, so that an unreadable roster does not
+  /// block all chats.
   private synchronized void unfollow() {
     if (load().roster().cursor() != null) {
       known = new Known(requireNonNull(known).network(), null, known.roster().at(null));
     }
   }
 
-  /**
-   * Returns the removals and key changes, refreshed after a minute. Falls back to the cache on
-   * failure: a node could withhold ops anyway, and a flooded roster must not block all chats.
-   */
+  /// Returns the removals and key changes, refreshed after a minute. Falls back to the cache on
+  /// failure: a node could withhold ops anyway, and a flooded roster must not block all chats.
   KeyChanges find() {
     try {
       if (Math.abs(client.nowMs() - queriedMs) >= FRESH_MS) {
@@ -153,7 +142,7 @@ final class VerifiedRoster {
     return known();
   }
 
-  /** Fetches the roster, and fails if the node does not belong to this device's network. */
+  /// Fetches the roster, and fails if the node does not belong to this device's network.
   KeyChanges read() {
     update();
     if (isElsewhere && network() == null) {
@@ -218,7 +207,7 @@ final class VerifiedRoster {
     }
   }
 
-  /** Invalidates the cached roster, so that the next {@link #find} queries the node. */
+  /// Invalidates the cached roster, so that the next [#find] queries the node.
   void forget() {
     changes.incrementAndGet();
     queriedMs = 0;

@@ -17,13 +17,11 @@ import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One open server-sent events (SSE) connection to a node. It reads one chunk at a time on demand,
- * which propagates backpressure to the node.
- */
+/// One open server-sent events (SSE) connection to a node. It reads one chunk at a time on demand,
+/// which propagates backpressure to the node.
 final class EventConnection {
 
-  /** The idle timeout. A node sends a keep-alive comment at least every 30 seconds. */
+  /// The idle timeout. A node sends a keep-alive comment at least every 30 seconds.
   private static final long MAX_SILENCE_SECONDS = 40;
 
   private final NettyContext context = NettyContext.of(Vertx.currentContext());
@@ -47,12 +45,10 @@ final class EventConnection {
     response.handler(bytes -> chunk.tryComplete(bytes));
   }
 
-  /**
-   * Opens a stream at one of the nodes.
-   *
-   * @param after the cursor to resume from, null to start now
-   * @param poll how long a long poll waits for an event, null for an endless stream
-   */
+  /// Opens a stream at one of the nodes.
+  ///
+  /// @param after the cursor to resume from, null to start now
+  /// @param poll how long a long poll waits for an event, null for an endless stream
   static Future<EventConnection> open(
       SignedRequests requests, URI node, @Nullable String after, @Nullable Duration poll) {
     StringJoiner path = new StringJoiner("&", "/events?", "").setEmptyValue("/events");
@@ -67,10 +63,8 @@ final class EventConnection {
         .map(response -> new EventConnection(response, requests, after != null));
   }
 
-  /**
-   * Reads the next chunk, and returns the events that it completes, if any. Fails when the
-   * connection ends.
-   */
+  /// Reads the next chunk, and returns the events that it completes, if any. Fails when the
+  /// connection ends.
   Future<List<LiveEvent>> read() {
     if (lost != null) {
       return Future.failedFuture(lost);
@@ -83,12 +77,12 @@ final class EventConnection {
         .compose(bytes -> requests.compute(() -> parse(bytes)));
   }
 
-  /** The node's latest cursor, which can advance without an event. */
+  /// The node's latest cursor, which can advance without an event.
   @Nullable String cursor() {
     return cursor;
   }
 
-  /** Whether the node has ended this response as a long poll, and expects the next one. */
+  /// Whether the node has ended this response as a long poll, and expects the next one.
   boolean isPollFinished() {
     return isPollFinished;
   }

@@ -13,15 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Removes duplicate events, also across nodes, before they reach the program. */
+/// Removes duplicate events, also across nodes, before they reach the program.
 final class EventFilter {
 
   private static final long CHECKPOINT_MS = Duration.ofMinutes(5).toMillis();
 
-  /** The state of the stream, as the program sees it. */
+  /// The state of the stream, as the program sees it.
   private enum State {
     CATCHING_UP,
-    /** Events were missed, and the program has not been notified yet. */
+    /// Events were missed, and the program has not been notified yet.
     BEHIND,
     READY,
     INTERRUPTED
@@ -30,7 +30,7 @@ final class EventFilter {
   private final StreamCursors progress;
   private State state = State.CATCHING_UP;
 
-  /** The last cursor that was delivered to the application. */
+  /// The last cursor that was delivered to the application.
   private @Nullable String cursor;
 
   private long toldMs;
@@ -40,7 +40,7 @@ final class EventFilter {
     this.cursor = cursor;
   }
 
-  /** Records that a stream started without a cursor, so events may have been missed. */
+  /// Records that a stream started without a cursor, so events may have been missed.
   void startedWithoutCursor() {
     state = cursor == null ? state : State.BEHIND;
   }
@@ -49,11 +49,9 @@ final class EventFilter {
     return state == State.READY;
   }
 
-  /**
-   * Deduplicates a batch of events from a node.
-   *
-   * @param reached the node's cursor after the batch
-   */
+  /// Deduplicates a batch of events from a node.
+  ///
+  /// @param reached the node's cursor after the batch
   List<LiveEvent> pass(List<LiveEvent> events, @Nullable String reached, long nowMs) {
     List<LiveEvent> fresh = new ArrayList<>();
     events.stream().filter(event -> !isStale(event, nowMs)).forEach(event -> pass(event, fresh));
@@ -87,7 +85,7 @@ final class EventFilter {
     }
   }
 
-  /** Reports a lost connection to the program, once per outage. */
+  /// Reports a lost connection to the program, once per outage.
   List<LiveEvent> interrupted(Throwable reason) {
     if (state == State.INTERRUPTED) {
       return List.of();

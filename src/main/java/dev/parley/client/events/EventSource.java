@@ -16,11 +16,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The start of the receive path: reads one user's live events from any reachable node, for an
- * {@link EventStream}. When the connection is lost, it reconnects with backoff or fails over,
- * resumes from its cursor, and drops duplicates. Confined to one Vert.x context.
- */
+/// The start of the receive path: reads one user's live events from any reachable node, for an
+/// [EventStream]. When the connection is lost, it reconnects with backoff or fails over, resumes
+/// from its cursor, and drops duplicates. Confined to one Vert.x context.
 final class EventSource {
 
   private final SignedRequests requests;
@@ -30,27 +28,25 @@ final class EventSource {
   private final StandbyCursorRefresher others;
   private final RetryDelay backoff = new RetryDelay();
 
-  /** The nodes whose streams a proxy holds back. */
+  /// The nodes whose streams a proxy holds back.
   private final Set<URI> buffered = ConcurrentHashMap.newKeySet();
 
-  /** The application's initial cursor, which is cleared once a node accepts it. */
+  /// The application's initial cursor, which is cleared once a node accepts it.
   private @Nullable String given;
 
-  /** The number of nodes that have rejected the initial cursor as unknown. */
+  /// The number of nodes that have rejected the initial cursor as unknown.
   private int asked;
 
   private URI node;
   private @Nullable PollingFallback connection;
 
-  /** Whether this connection has delivered a cursor. */
+  /// Whether this connection has delivered a cursor.
   private boolean useful;
 
   private boolean closed;
 
-  /**
-   * @param after the cursor of the last event that the program has handled, null to begin now
-   * @param isRecoverable see {@link EventMapper#isRecoverable}
-   */
+  /// @param after the cursor of the last event that the program has handled, null to begin now
+  /// @param isRecoverable see [EventMapper#isRecoverable]
   EventSource(
       SignedRequests requests,
       @Nullable String after,
@@ -64,10 +60,8 @@ final class EventSource {
     this.node = requests.nodes().current();
   }
 
-  /**
-   * Returns the next events, possibly none. Fails if the nodes refuse the user permanently, or if
-   * the client is closed.
-   */
+  /// Returns the next events, possibly none. Fails if the nodes refuse the user permanently, or if
+  /// the client is closed.
   Future<List<LiveEvent>> next() {
     closed = false;
     if (connection == null) {
@@ -83,7 +77,7 @@ final class EventSource {
         .recover(reason -> Future.succeededFuture(lost(reason)));
   }
 
-  /** Connects to the node that was used last or, if it does not respond, to the next. */
+  /// Connects to the node that was used last or, if it does not respond, to the next.
   private Future<List<LiveEvent>> connect(int untried) {
     if (closed) {
       return Future.succeededFuture(List.of());
@@ -175,16 +169,14 @@ final class EventSource {
     return event instanceof Resync resync && resync.reason().equals("unknown_cursor");
   }
 
-  /**
-   * Disconnects after an outage was reported to the application, so that the next connection emits
-   * a {@link LiveEvent.Ready}.
-   */
+  /// Disconnects after an outage was reported to the application, so that the next connection emits
+  /// a [LiveEvent.Ready].
   void interrupt(Throwable reason) {
     disconnect();
     filter.interrupted(reason);
   }
 
-  /** Closes the connection; {@link #next} opens another. */
+  /// Closes the connection; [#next] opens another.
   void close() {
     closed = true;
     disconnect();

@@ -24,11 +24,9 @@ import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Exposes an {@link EventSource} as a Vert.x stream, passing each event through an {@link
- * EventMapper}. It applies backpressure by reading more only after all buffered events were
- * handled. Any thread may call it; handlers run on the stream's context.
- */
+/// Exposes an [EventSource] as a Vert.x stream, passing each event through an [EventMapper]. It
+/// applies backpressure by reading more only after all buffered events were handled. Any thread may
+/// call it; handlers run on the stream's context.
 public final class EventStream<T> implements ReadStream<T> {
 
   private final NettyContext context;
@@ -36,10 +34,10 @@ public final class EventStream<T> implements ReadStream<T> {
   private final EventSource source;
   private final EventMapper<T> mapper;
 
-  /** The events not mapped yet, from at most one chunk of the response. */
+  /// The events not mapped yet, from at most one chunk of the response.
   private final Deque<LiveEvent> waiting = new ArrayDeque<>();
 
-  /** The mapped items not delivered yet, from at most one event. */
+  /// The mapped items not delivered yet, from at most one event.
   private final Queue<T> results = new ArrayDeque<>();
 
   private @Nullable Handler<T> handler;
@@ -52,26 +50,22 @@ public final class EventStream<T> implements ReadStream<T> {
   private boolean isWoken;
   private volatile boolean ended;
 
-  /**
-   * Whether the first event has arrived, which fixes the position from which the stream has no
-   * gaps.
-   */
+  /// Whether the first event has arrived, which fixes the position from which the stream has no
+  /// gaps.
   private boolean started;
 
-  /** The cursor of the last event that was mapped. */
+  /// The cursor of the last event that was mapped.
   private @Nullable String cursor;
 
-  /** The last event whose mapping has failed temporarily. */
+  /// The last event whose mapping has failed temporarily.
   private @Nullable LiveEvent retried;
 
   @LateInit private RetryDelay backoff;
 
-  /** Completes when the stream loses its handler or ends; null while it has no handler. */
+  /// Completes when the stream loses its handler or ends; null while it has no handler.
   private @Nullable Promise<Void> released;
 
-  /**
-   * @param after the cursor of the last event that the program has handled, null to begin now
-   */
+  /// @param after the cursor of the last event that the program has handled, null to begin now
   public EventStream(
       Context context, SignedRequests requests, @Nullable String after, EventMapper<T> mapper) {
     this.context = NettyContext.of(context);
@@ -145,7 +139,7 @@ public final class EventStream<T> implements ReadStream<T> {
     return onContext(() -> exceptionHandler = handler);
   }
 
-  /** The stream ends when the client or its Vert.x is closed, or its verticle is undeployed. */
+  /// The stream ends when the client or its Vert.x is closed, or its verticle is undeployed.
   @Override
   public EventStream<T> endHandler(Handler<Void> handler) {
     return onContext(() -> endHandler = handler);
@@ -224,9 +218,7 @@ public final class EventStream<T> implements ReadStream<T> {
     }
   }
 
-  /**
-   * Requeues an event for a retry. The outage is reported once, with the cursor before that event.
-   */
+  /// Requeues an event for a retry. The outage is reported once, with the cursor before that event.
   private void retry(LiveEvent event, Throwable failure) {
     waiting.addFirst(event);
     if (event != retried) {

@@ -35,10 +35,8 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses server-sent events into one user's {@link LiveEvent}s, and verifies the signatures of the
- * records in them.
- */
+/// Parses server-sent events into one user's [LiveEvent]s, and verifies the signatures of the
+/// records in them.
 public final class LiveEventReader {
 
   private static final Pattern CURSOR = Pattern.compile("[A-Za-z0-9._-]{1,256}");
@@ -49,12 +47,12 @@ public final class LiveEventReader {
     this.self = self;
   }
 
-  /** Whether a text has the syntax of a cursor, so that it is safe in a query. */
+  /// Whether a text has the syntax of a cursor, so that it is safe in a query.
   public static boolean isCursor(String text) {
     return CURSOR.matcher(text).matches();
   }
 
-  /** Whether an event is the regular end of a long poll. */
+  /// Whether an event is the regular end of a long poll.
   static boolean endsPoll(SseParser.Event event) {
     try {
       return event.type().equals("end") && "poll".equals(data(event).getValue("reason"));
@@ -64,7 +62,7 @@ public final class LiveEventReader {
     }
   }
 
-  /** Parses and verifies events, skipping those of unknown types. */
+  /// Parses and verifies events, skipping those of unknown types.
   List<LiveEvent> read(List<SseParser.Event> events) {
     return events.stream().map(this::read).filter(Objects::nonNull).toList();
   }
@@ -87,10 +85,8 @@ public final class LiveEventReader {
     }
   }
 
-  /**
-   * Parses the JSON data of an event. Call it only for known types, since others need not contain
-   * JSON.
-   */
+  /// Parses the JSON data of an event. Call it only for known types, since others need not contain
+  /// JSON.
   private static JsonObject data(SseParser.Event event) {
     return (JsonObject) HttpTransport.JSON.fromString(event.data());
   }
@@ -110,7 +106,7 @@ public final class LiveEventReader {
     return new NewMessageImpl(cursor, chat, message.author().equals(self), message);
   }
 
-  /** Converts a typing indicator, dropping the user's own. */
+  /// Converts a typing indicator, dropping the user's own.
   private @Nullable Typing typing(String cursor, Signal signal) {
     Address author = signal.author();
     Recipient chat =
@@ -120,11 +116,9 @@ public final class LiveEventReader {
         : new TypingImpl(cursor, chat, author, signal.signed().originTs());
   }
 
-  /**
-   * The other user of a dialog, from this user's point of view.
-   *
-   * @param peer the other user from the author's point of view
-   */
+  /// The other user of a dialog, from this user's point of view.
+  ///
+  /// @param peer the other user from the author's point of view
   private Recipient partner(Address author, Address peer) {
     if (!author.equals(self) && !peer.equals(self)) {
       throw new MalformedException("chat_id", "is that of others");

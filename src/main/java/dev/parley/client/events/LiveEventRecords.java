@@ -11,7 +11,7 @@ import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import org.jspecify.annotations.Nullable;
 
-/** The records that implement {@link LiveEvent}. Some also carry the verified record. */
+/// The records that implement [LiveEvent]. Some also carry the verified record.
 public final class LiveEventRecords {
 
   private LiveEventRecords() {}

@@ -14,22 +14,20 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One logical event stream from a node. It is a single {@link EventConnection} if that works, and a
- * series of long polls while a proxy buffers responses. Each poll repeats {@link LiveEvent.Ready},
- * which {@link EventFilter} drops. Confined to one Vert.x context.
- */
+/// One logical event stream from a node. It is a single [EventConnection] if that works, and a
+/// series of long polls while a proxy buffers responses. Each poll repeats [LiveEvent.Ready], which
+/// [EventFilter] drops. Confined to one Vert.x context.
 final class PollingFallback {
 
-  /** A stream that is silent for so long before its {@code ready} event is being held back. */
+  /// A stream that is silent for so long before its `ready` event is being held back.
   private static final Duration HELD = Duration.ofSeconds(3);
 
-  /** A poll that is silent for so long after its {@code ready} event was not held back. */
+  /// A poll that is silent for so long after its `ready` event was not held back.
   private static final Duration NOT_HELD = Duration.ofSeconds(2);
 
   private static final Duration LONG_POLL = Duration.ofSeconds(25);
 
-  /** Paces the polls, since siblings repeat recent events, which ends a poll at once. */
+  /// Paces the polls, since siblings repeat recent events, which ends a poll at once.
   private static final Duration MIN_INTERVAL = Duration.ofMillis(250);
 
   private final NettyContext context = NettyContext.of(Vertx.currentContext());
@@ -39,14 +37,14 @@ final class PollingFallback {
   private final @Nullable String after;
   @LateInit private EventConnection connection;
 
-  /** What the caller waits for, so that {@link #close} can end the wait. */
+  /// What the caller waits for, so that [#close] can end the wait.
   private Promise<?> awaited = context.promise();
 
   private @Nullable String cursor;
   private long openedNanos;
   private boolean isPoll;
 
-  /** Whether the current response has had its {@code ready} event. */
+  /// Whether the current response has had its `ready` event.
   private boolean isReady;
 
   private boolean isClosed;
@@ -59,19 +57,17 @@ final class PollingFallback {
     this.buffered = buffered;
   }
 
-  /**
-   * Opens the stream.
-   *
-   * @param after the cursor to resume from, null to start now
-   * @param buffered the nodes that need polling, which the stream keeps up to date
-   */
+  /// Opens the stream.
+  ///
+  /// @param after the cursor to resume from, null to start now
+  /// @param buffered the nodes that need polling, which the stream keeps up to date
   static Future<PollingFallback> open(
       SignedRequests requests, URI node, @Nullable String after, Set<URI> buffered) {
     PollingFallback stream = new PollingFallback(requests, node, after, buffered);
     return stream.request().map(stream);
   }
 
-  /** Returns the next events, possibly none. Fails when the logical stream ends. */
+  /// Returns the next events, possibly none. Fails when the logical stream ends.
   Future<List<LiveEvent>> read() {
     long began = System.nanoTime();
     return watched(connection.read())
@@ -88,12 +84,12 @@ final class PollingFallback {
     return events;
   }
 
-  /** The node's latest cursor, which can advance without an event. */
+  /// The node's latest cursor, which can advance without an event.
   @Nullable String cursor() {
     return cursor;
   }
 
-  /** Sends the next request if a response has ended as a poll, or was held back. */
+  /// Sends the next request if a response has ended as a poll, or was held back.
   private Future<Void> continueAfter(Throwable end) {
     if (end instanceof HeldBack) {
       connection.close();
@@ -131,10 +127,8 @@ final class PollingFallback {
     return failure instanceof HeldBack ? request() : Future.failedFuture(failure);
   }
 
-  /**
-   * Waits for a part of a response. Fails with {@link HeldBack} if a stream stays silent before its
-   * {@code ready} event, although the node answers another request.
-   */
+  /// Waits for a part of a response. Fails with [HeldBack] if a stream stays silent before its
+  /// `ready` event, although the node answers another request.
   private <T> Future<T> watched(Future<T> part) {
     Promise<T> result = context.promise();
     awaited = result;

@@ -6,20 +6,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * An incremental parser for server-sent events, as browsers understand them. It keeps at most one
- * incomplete event.
- */
+/// An incremental parser for server-sent events, as browsers understand them. It keeps at most one
+/// incomplete event.
 final class SseParser {
 
-  /** The size limit of an event: enough for the largest message with every character escaped. */
+  /// The size limit of an event: enough for the largest message with every character escaped.
   static final int MAX_EVENT_BYTES = 512 * 1024;
 
-  /**
-   * An event of the stream.
-   *
-   * @param id the last id that was sent with this or an earlier event, empty for none
-   */
+  /// An event of the stream.
+  ///
+  /// @param id the last id that was sent with this or an earlier event, empty for none
   record Event(String id, String type, String data) {}
 
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -29,7 +25,7 @@ final class SseParser {
   private String type = "";
   private boolean afterReturn;
 
-  /** Returns the events that end in this chunk. */
+  /// Returns the events that end in this chunk.
   List<Event> parse(byte[] chunk) {
     List<Event> events = new ArrayList<>();
     for (byte b : chunk) {
@@ -46,7 +42,7 @@ final class SseParser {
     return events;
   }
 
-  /** The last id of a complete block, even of one without data; empty for none. */
+  /// The last id of a complete block, even of one without data; empty for none.
   String lastId() {
     return lastId;
   }

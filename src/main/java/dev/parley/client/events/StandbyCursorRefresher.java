@@ -8,15 +8,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Periodically fetches a cursor from each standby node, so that the stream can fail over to any of
- * them without a gap.
- */
+/// Periodically fetches a cursor from each standby node, so that the stream can fail over to any of
+/// them without a gap.
 final class StandbyCursorRefresher {
 
   private static final long RENEWAL_MS = Duration.ofMinutes(10).toMillis();
 
-  /** How many chunks to read from a standby node while waiting for its first cursor. */
+  /// How many chunks to read from a standby node while waiting for its first cursor.
   private static final int MAX_CHUNKS = 4;
 
   private final SignedRequests requests;
@@ -32,7 +30,7 @@ final class StandbyCursorRefresher {
     this.progress = progress;
   }
 
-  /** Fetches new cursors from the standby nodes, if a refresh is due. */
+  /// Fetches new cursors from the standby nodes, if a refresh is due.
   void renew(URI current) {
     long now = requests.nowMs();
     List<URI> nodes = requests.nodes().all();

@@ -1,4 +1,4 @@
-/** Reads the server-sent events of a node, with reconnection, deduplication and backpressure. */
+/// Reads the server-sent events of a node, with reconnection, deduplication and backpressure.
 @NullMarked
 package dev.parley.client.events;
 

@@ -10,10 +10,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Streams a byte range of a file. Setting a handler starts the download, and clearing it stops the
- * download.
- */
+/// Streams a byte range of a file. Setting a handler starts the download, and clearing it stops the
+/// download.
 final class ChunkStream implements ReadStream<Buffer> {
 
   private final PieceReader reader;
@@ -27,7 +25,7 @@ final class ChunkStream implements ReadStream<Buffer> {
   private boolean hasBegun;
   private boolean isClosed;
 
-  /** Completes when the consumer has demand for the pending chunk. */
+  /// Completes when the consumer has demand for the pending chunk.
   private @Nullable Promise<Void> wanted;
 
   ChunkStream(PieceReader reader, long from, long to) {
@@ -84,9 +82,7 @@ final class ChunkStream implements ReadStream<Buffer> {
     }
   }
 
-  /**
-   * @param failure null at the end of the range
-   */
+  /// @param failure null at the end of the range
   private void end(@Nullable Throwable failure) {
     reader.stop();
     Handler<Void> ended;

@@ -29,19 +29,15 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 
-/**
- * Sends and fetches files, with a few pieces in memory. Thread-safe.
- *
- * <p>A transfer outlasts broken connections and restarts of the node. Futures fail with {@link
- * FileException}, or as those of {@link ParleyClient} do: for example with an {@link ApiException}
- * whose code is {@code quota_exceeded} or {@code disk_low}.
- */
+/// Sends and fetches files, with a few pieces in memory. Thread-safe.
+///
+/// A transfer outlasts broken connections and restarts of the node. Futures fail with
+/// [FileException], or as those of [ParleyClient] do: for example with an [ApiException] whose code
+/// is `quota_exceeded` or `disk_low`.
 public final class FileClient {
 
-  /**
-   * The largest file that {@link #read} loads into memory, since its size is chosen by an untrusted
-   * author.
-   */
+  /// The largest file that [#read] loads into memory, since its size is chosen by an untrusted
+  /// author.
   public static final int MAX_READ_BYTES = 32 * 1024 * 1024;
 
   private final EncryptedClient encrypted;
@@ -54,19 +50,15 @@ public final class FileClient {
     this.uploader = new Uploader(client, new UploadJournal(uploads));
   }
 
-  /**
-   * @param uploads stores the keys of unfinished uploads. If this store outlasts the process,
-   *     sending the same path to the same chat resumes within a day.
-   */
+  /// @param uploads stores the keys of unfinished uploads. If this store outlasts the process,
+  ///   sending the same path to the same chat resumes within a day.
   public static FileClient of(EncryptedClient client, DeviceStore uploads) {
     return new FileClient(client, uploads);
   }
 
-  /**
-   * Uploads 1 to 32 files, and lets the caller send their message, for example to add a timer and
-   * the reference to the previous text. After a temporary failure, sending the same uploads again
-   * resumes them. After any other failure they are withdrawn.
-   */
+  /// Uploads 1 to 32 files, and lets the caller send their message, for example to add a timer and
+  /// the reference to the previous text. After a temporary failure, sending the same uploads again
+  /// resumes them. After any other failure they are withdrawn.
   public <T> Future<T> send(
       Recipient to,
       List<FileUpload> files,
@@ -84,10 +76,8 @@ public final class FileClient {
     });
   }
 
-  /**
-   * Builds the largest form that the message can take, so that an oversized one is refused before
-   * any upload.
-   */
+  /// Builds the largest form that the message can take, so that an oversized one is refused before
+  /// any upload.
   private static Content.Text longest(Recipient to, List<FileUpload> files, Content.Text text) {
     if (files.isEmpty()) {
       throw new MalformedException("files", "must not be empty");
@@ -107,10 +97,8 @@ public final class FileClient {
     }
   }
 
-  /**
-   * Cancels an upload and withdraws its file. Its {@link #send} fails, and withdraws the message's
-   * other files. Has no effect once the message is being sent.
-   */
+  /// Cancels an upload and withdraws its file. Its [#send] fails, and withdraws the message's other
+  /// files. Has no effect once the message is being sent.
   public Future<Void> cancel(FileUpload file) {
     return uploader
         .cancel(file)
@@ -118,18 +106,18 @@ public final class FileClient {
         .orElseGet(Future::succeededFuture);
   }
 
-  /** Makes all nodes delete files that the user has sent to a chat. That frees their quota. */
+  /// Makes all nodes delete files that the user has sent to a chat. That frees their quota.
   public Future<Void> withdraw(Recipient chat, List<Attachment> files) {
     List<Hash> ids = files.stream().flatMap(AttachmentImpl::storedIds).toList();
     return client.procedures().run(() -> ids.forEach(id -> uploader.withdraw(chat, id)));
   }
 
-  /** Fetches a whole file of at most {@link #MAX_READ_BYTES} into memory. */
+  /// Fetches a whole file of at most [#MAX_READ_BYTES] into memory.
   public Future<byte[]> read(FileDownload file) {
     return read(file, 0, file.file().size());
   }
 
-  /** Reads the byte range {@code [from, to)}, fetching only the pieces that contain it. */
+  /// Reads the byte range `[from, to)`, fetching only the pieces that contain it.
   public Future<byte[]> read(FileDownload file, long from, long to) {
     Objects.checkFromToIndex(from, to, file.file().size());
     if (to - from > MAX_READ_BYTES) {
@@ -151,25 +139,21 @@ public final class FileClient {
     return bytes.array();
   }
 
-  /**
-   * A range of a file as a stream of verified bytes. It begins when it gets a handler, fetches only
-   * a few pieces ahead while it is paused, and stops when the handler is set to null.
-   */
+  /// A range of a file as a stream of verified bytes. It begins when it gets a handler, fetches
+  /// only a few pieces ahead while it is paused, and stops when the handler is set to null.
   public ReadStream<Buffer> stream(FileDownload file, long from, long to) {
     Objects.checkFromToIndex(from, to, file.file().size());
     return new ChunkStream(new PieceReader(client, file), from, to);
   }
 
-  /**
-   * Saves a file in a directory, under its name. If another file has that name, a number is added:
-   * nothing is overwritten. Saving it again resumes, also in a later process, or finds the copy
-   * that is there.
-   */
+  /// Saves a file in a directory, under its name. If another file has that name, a number is added:
+  /// nothing is overwritten. Saving it again resumes, also in a later process, or finds the copy
+  /// that is there.
   public Future<Path> save(FileDownload file, Path directory) {
     return download(file, reader -> new SavedFile(reader, file, directory).save());
   }
 
-  /** Fetches a file, to send it to another chat. It gets a new key there. */
+  /// Fetches a file, to send it to another chat. It gets a new key there.
   public Future<FileUpload> copy(FileDownload file) {
     return download(file, reader -> copy(reader, file.file()));
   }
@@ -200,9 +184,8 @@ public final class FileClient {
     return transfer(() -> download.from(reader)).andThen(_ -> reader.stop());
   }
 
-  /**
-   * Runs a transfer on the unbounded pool, since it can take hours and must not starve other calls.
-   */
+  /// Runs a transfer on the unbounded pool, since it can take hours and must not starve other
+  /// calls.
   private <T> Future<T> transfer(Callable<T> procedure) {
     return client.procedures().spawn(FileRequests.unchecked(procedure));
   }

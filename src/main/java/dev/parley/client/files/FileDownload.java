@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A file of a message, for {@link FileClient} to fetch. Creating it fetches nothing. */
+/// A file of a message, for [FileClient] to fetch. Creating it fetches nothing.
 @Preview
 public final class FileDownload {
 
@@ -19,7 +19,7 @@ public final class FileDownload {
   volatile Consumer<FileProgress> listener = _ -> {};
   volatile boolean isCancelled;
 
-  /** The verified list of pieces, fetched lazily and cached for further ranges. */
+  /// The verified list of pieces, fetched lazily and cached for further ranges.
   volatile @Nullable PieceList list;
 
   private final Attachment file;
@@ -30,9 +30,7 @@ public final class FileDownload {
     this.file = file;
   }
 
-  /**
-   * Creates the download of a file that {@code author} has attached to a message in {@code chat}.
-   */
+  /// Creates the download of a file that `author` has attached to a message in `chat`.
   public static FileDownload of(Recipient chat, Address author, Attachment file) {
     return new FileDownload(chat, author, file);
   }
@@ -41,19 +39,19 @@ public final class FileDownload {
     return file;
   }
 
-  /** Sets the progress listener. It may be called on any thread, and must not block. */
+  /// Sets the progress listener. It may be called on any thread, and must not block.
   public FileDownload onProgress(Consumer<FileProgress> newListener) {
     listener = newListener;
     return this;
   }
 
-  /** Sets how long the download of a piece is retried; by default one minute. */
+  /// Sets how long the download of a piece is retried; by default one minute.
   public FileDownload retryFor(Duration time) {
     retryTimeout = time;
     return this;
   }
 
-  /** Makes all transfers of this download fail, after the requests in flight. */
+  /// Makes all transfers of this download fail, after the requests in flight.
   public void cancel() {
     isCancelled = true;
   }

@@ -1,4 +1,4 @@
 package dev.parley.client.files;
 
-/** Implements {@link FileProgress}. */
+/// Implements [FileProgress].
 record FileProgressImpl(Stage stage, long done, long total) implements FileProgress {}

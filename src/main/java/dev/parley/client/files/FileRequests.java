@@ -17,10 +17,10 @@ import java.io.UncheckedIOException;
 import java.util.BitSet;
 import java.util.concurrent.Callable;
 
-/** The HTTP requests for one file. Responses are verified against the file id. */
+/// The HTTP requests for one file. Responses are verified against the file id.
 record FileRequests(ParleyClientImpl client, Recipient chat, Address author, Hash id) {
 
-  /** The upload state at a node: whether it has the piece list, and which pieces are missing. */
+  /// The upload state at a node: whether it has the piece list, and which pieces are missing.
   record State(boolean hasList, BitSet missing) {
 
     static State empty(int pieces) {
@@ -34,7 +34,7 @@ record FileRequests(ParleyClientImpl client, Recipient chat, Address author, Has
     return failure instanceof ApiException refusal && refusal.code().equals(code);
   }
 
-  /** Runs work that blocks, and reports a failure of the disk as unchecked. */
+  /// Runs work that blocks, and reports a failure of the disk as unchecked.
   static <T> Future<T> compute(ParleyClientImpl client, Callable<T> work) {
     return client.compute(unchecked(work));
   }
@@ -49,10 +49,8 @@ record FileRequests(ParleyClientImpl client, Recipient chat, Address author, Has
     };
   }
 
-  /**
-   * Writes the file record. That is safe to repeat, so a lost response is reported as an ordinary
-   * failure.
-   */
+  /// Writes the file record. That is safe to repeat, so a lost response is reported as an ordinary
+  /// failure.
   Future<Void> announce(long size) {
     return client
         .putFile(chat, id, size)
@@ -100,10 +98,8 @@ record FileRequests(ParleyClientImpl client, Recipient chat, Address author, Has
         .map(PieceList::new);
   }
 
-  /**
-   * Fetches a piece, and verifies it against the piece list. Decryption alone would not
-   * authenticate it, since every reader has the key.
-   */
+  /// Fetches a piece, and verifies it against the piece list. Decryption alone would not
+  /// authenticate it, since every reader has the key.
   Future<byte[]> piece(PieceList list, int index) {
     return requests().getBytes(path() + "/pieces/" + index, piece -> list.has(index, piece));
   }

@@ -21,15 +21,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A file to send with one message. It remembers its key, so sending it again after a failure
- * resumes. Metadata such as the location is removed from pictures. Videos and sounds are recognized
- * by their first bytes.
- */
+/// A file to send with one message. It remembers its key, so sending it again after a failure
+/// resumes. Metadata such as the location is removed from pictures. Videos and sounds are
+/// recognized by their first bytes.
 @Preview
 public final class FileUpload {
 
-  /** The size limit of a picture, whose metadata is stripped in memory. */
+  /// The size limit of a picture, whose metadata is stripped in memory.
   private static final int MAX_PICTURE_BYTES = 64 * 1024 * 1024;
 
   private static final int MAX_SIDE = 0xffff;
@@ -37,18 +35,18 @@ public final class FileUpload {
 
   final Slices content;
 
-  /** The source file, if the content is on disk. It lets a later process resume the upload. */
+  /// The source file, if the content is on disk. It lets a later process resume the upload.
   final @Nullable Path path;
 
   volatile Duration retryTimeout = TransferRetries.DEFAULT;
 
-  /** Set when the file is encrypted for a chat, and cleared when it is withdrawn. */
+  /// Set when the file is encrypted for a chat, and cleared when it is withdrawn.
   volatile @Nullable SealedFile sealed;
 
-  /** Whether a message that names the file may be stored. Then it must not be withdrawn. */
+  /// Whether a message that names the file may be stored. Then it must not be withdrawn.
   volatile boolean mayBeSent;
 
-  /** Whether the message with this file is being posted. */
+  /// Whether the message with this file is being posted.
   volatile boolean isInMessage;
 
   volatile boolean isSent;
@@ -64,13 +62,11 @@ public final class FileUpload {
         new AttachmentImpl(NO_ID, NO_ID, content.size(), width, height, 0, Bytes.EMPTY, name);
   }
 
-  /**
-   * Creates an upload of a file on this machine, which must not change until it is sent. This
-   * method blocks.
-   *
-   * @throws MalformedException if the file is empty
-   * @throws FileException if the file is too large
-   */
+  /// Creates an upload of a file on this machine, which must not change until it is sent. This
+  /// method blocks.
+  ///
+  /// @throws MalformedException if the file is empty
+  /// @throws FileException if the file is too large
   public static FileUpload of(Path file) throws IOException {
     if (Files.isDirectory(file)) {
       throw new MalformedException(file + " is a directory");
@@ -85,16 +81,14 @@ public final class FileUpload {
     }
   }
 
-  /**
-   * Creates an upload from a stream. This method blocks: it copies the whole stream into an
-   * encrypted temporary file, because an upload reads its content twice. It does not close the
-   * stream.
-   */
+  /// Creates an upload from a stream. This method blocks: it copies the whole stream into an
+  /// encrypted temporary file, because an upload reads its content twice. It does not close the
+  /// stream.
   public static FileUpload of(String name, InputStream content) throws IOException {
     return of(name, Spool.of(content), null);
   }
 
-  /** Creates an upload of content in memory, which must not change until it is sent. */
+  /// Creates an upload of content in memory, which must not change until it is sent.
   public static FileUpload of(String name, byte[] content) {
     requireSize(name, content.length);
     if (Picture.Format.of(content).isPresent()) {
@@ -108,7 +102,7 @@ public final class FileUpload {
     }
   }
 
-  /** Takes over the content, and closes it if it is refused or replaced. */
+  /// Takes over the content, and closes it if it is refused or replaced.
   static FileUpload of(String name, Slices content, @Nullable Path path) throws IOException {
     FileUpload upload = null;
     try {
@@ -178,10 +172,8 @@ public final class FileUpload {
             limit));
   }
 
-  /**
-   * Sets the metadata that clients need to lay out a video or a sound before downloading it; see
-   * {@link Attachment}. It overrides the detected values.
-   */
+  /// Sets the metadata that clients need to lay out a video or a sound before downloading it; see
+  /// [Attachment]. It overrides the detected values.
   public FileUpload describedAs(int width, int height, long milliseconds, Bytes preview) {
     Attachment old = description;
     description =
@@ -190,24 +182,24 @@ public final class FileUpload {
     return this;
   }
 
-  /** Sets the progress listener. It may be called on any thread, and must not block. */
+  /// Sets the progress listener. It may be called on any thread, and must not block.
   public FileUpload onProgress(Consumer<FileProgress> newListener) {
     listener = newListener;
     return this;
   }
 
-  /** Sets for how long the upload tries again while it makes no progress; by default a minute. */
+  /// Sets for how long the upload tries again while it makes no progress; by default a minute.
   public FileUpload retryFor(Duration time) {
     retryTimeout = time;
     return this;
   }
 
-  /** Returns the source file; empty for content from memory or a stream. */
+  /// Returns the source file; empty for content from memory or a stream.
   public Optional<Path> path() {
     return Optional.ofNullable(path);
   }
 
-  /** Reads the whole content into memory. Blocks. */
+  /// Reads the whole content into memory. Blocks.
   public byte[] readAll() {
     try {
       return content.readAll();
@@ -216,7 +208,7 @@ public final class FileUpload {
     }
   }
 
-  /** Returns the file as the message will describe it, but with zeros as its key and id. */
+  /// Returns the file as the message will describe it, but with zeros as its key and id.
   public Attachment file() {
     return description;
   }
@@ -237,7 +229,7 @@ public final class FileUpload {
     }
   }
 
-  /** Deletes the temporary copy of an upload that will not be sent. This method blocks. */
+  /// Deletes the temporary copy of an upload that will not be sent. This method blocks.
   public void close() {
     try {
       content.close();

@@ -5,17 +5,17 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Reads the size and duration of an MP4 file from its boxes (ISO/IEC 14496-12). */
+/// Reads the size and duration of an MP4 file from its boxes (ISO/IEC 14496-12).
 final class Mp4Boxes {
 
-  /** The maximum number of boxes to parse, across all nesting levels. */
+  /// The maximum number of boxes to parse, across all nesting levels.
   private static final int MAX_BOXES = 256;
 
   private static final long MAX_DURATION_MS = 0xffff_ffffL;
   private static final int HEADER_BYTES = 8;
   private static final int LONG_HEADER_BYTES = 16;
 
-  /** How many bytes are read from a movie or track header: enough for all fields that are used. */
+  /// How many bytes are read from a movie or track header: enough for all fields that are used.
   private static final int FIELD_BYTES = 96;
 
   private final Slices content;
@@ -31,10 +31,8 @@ final class Mp4Boxes {
     this.content = content;
   }
 
-  /**
-   * Reads the dimensions and duration, using the fallback for missing values. An audio file is
-   * never reclassified as video.
-   */
+  /// Reads the dimensions and duration, using the fallback for missing values. An audio file is
+  /// never reclassified as video.
   static Playable describe(Slices content, Playable fallback) throws IOException {
     Mp4Boxes file = new Mp4Boxes(content);
     file.walk("", 0, content.size());
@@ -43,7 +41,7 @@ final class Mp4Boxes {
         : new Playable(fallback.width(), fallback.height(), file.milliseconds);
   }
 
-  /** Visits the boxes of a range, up to the first that does not fit into it. */
+  /// Visits the boxes of a range, up to the first that does not fit into it.
   private void walk(String parent, long from, long to) throws IOException {
     long at = from;
     while (to - at >= HEADER_BYTES && boxes < MAX_BOXES) {
@@ -72,10 +70,8 @@ final class Mp4Boxes {
     }
   }
 
-  /**
-   * Reads the duration from the movie header. Version 1 has 64-bit times, and all ones means
-   * unknown.
-   */
+  /// Reads the duration from the movie header. Version 1 has 64-bit times, and all ones means
+  /// unknown.
   private void readMovie(ByteBuffer box) {
     boolean isLong = box.get(0) == 1;
     long perSecond = Integer.toUnsignedLong(box.getInt(isLong ? 20 : 12));
@@ -87,10 +83,8 @@ final class Mp4Boxes {
     }
   }
 
-  /**
-   * Reads the dimensions from the first track that has any, applying the rotation matrix of
-   * portrait videos.
-   */
+  /// Reads the dimensions from the first track that has any, applying the rotation matrix of
+  /// portrait videos.
   private void readTrack(ByteBuffer box) {
     int matrix = box.get(0) == 1 ? 52 : 40;
     int across = Short.toUnsignedInt(box.getShort(matrix + 36));
@@ -102,7 +96,7 @@ final class Mp4Boxes {
     }
   }
 
-  /** Reads bytes from a position, zero-padded beyond the end. */
+  /// Reads bytes from a position, zero-padded beyond the end.
   private ByteBuffer read(long from, long end, int length) throws IOException {
     byte[] bytes = new byte[length];
     for (int i = 0; i < length && from + i < end; i++) {

@@ -15,18 +15,14 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Opens a file safely in a shared directory, where an attacker may have planted files or links. The
- * methods block.
- */
+/// Opens a file safely in a shared directory, where an attacker may have planted files or links.
+/// The methods block.
 final class OwnFile {
 
   private OwnFile() {}
 
-  /**
-   * Creates the file, or reopens it if it passes {@link #isAt}; empty if a foreign file occupies
-   * the path.
-   */
+  /// Creates the file, or reopens it if it passes [#isAt]; empty if a foreign file occupies the
+  /// path.
   static Optional<FileChannel> open(Path path) throws IOException {
     try {
       return Optional.of(FileChannel.open(path, CREATE_NEW, READ, WRITE));
@@ -35,10 +31,8 @@ final class OwnFile {
     }
   }
 
-  /**
-   * Opens an existing file, and then checks the path again against a race, since Java cannot query
-   * the owner of an open file.
-   */
+  /// Opens an existing file, and then checks the path again against a race, since Java cannot query
+  /// the owner of an open file.
   private static Optional<FileChannel> reopen(Path path) throws IOException {
     FileChannel channel = FileChannel.open(path, READ, WRITE, NOFOLLOW_LINKS);
     boolean isOwn = false;
@@ -52,7 +46,7 @@ final class OwnFile {
     }
   }
 
-  /** Whether this is a regular file of the user with one link, as far as the platform tells. */
+  /// Whether this is a regular file of the user with one link, as far as the platform tells.
   static boolean isAt(Path path) throws IOException {
     Set<String> views = path.getFileSystem().supportedFileAttributeViews();
     try {
@@ -65,10 +59,8 @@ final class OwnFile {
     }
   }
 
-  /**
-   * Compares a file's owner with that of a new probe file. That also works without a user name, or
-   * on a mount that maps users.
-   */
+  /// Compares a file's owner with that of a new probe file. That also works without a user name, or
+  /// on a mount that maps users.
   private static boolean hasOwnerOfNewFiles(Path path) throws IOException {
     Path probe = Files.createTempFile(path.toAbsolutePath().getParent(), ".parley-", ".tmp");
     try {

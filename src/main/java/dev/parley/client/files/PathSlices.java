@@ -5,7 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** A regular file, which is open only while a slice is read. */
+/// A regular file, which is open only while a slice is read.
 record PathSlices(Path path, long size) implements Slices {
 
   @Override

@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** One transfer of a download: it fetches, checks and decrypts pieces. */
+/// One transfer of a download: it fetches, checks and decrypts pieces.
 final class PieceReader {
 
   private final FileDownload download;
@@ -25,11 +25,9 @@ final class PieceReader {
   private final PieceCipher cipher;
   private volatile boolean isStopped;
 
-  /**
-   * A decrypted part of a file.
-   *
-   * @param position its offset in the file
-   */
+  /// A decrypted part of a file.
+  ///
+  /// @param position its offset in the file
   record Chunk(long position, byte[] bytes) {
 
     long end() {
@@ -44,7 +42,7 @@ final class PieceReader {
     cipher = new PieceCipher(file.key(), download.chat.chat(client.address()), download.author);
   }
 
-  /** Fetches the piece list. Call this before the other methods. */
+  /// Fetches the piece list. Call this before the other methods.
   Future<Void> open() {
     if (download.list != null) {
       return Future.succeededFuture();
@@ -59,7 +57,7 @@ final class PieceReader {
         });
   }
 
-  /** Fetches and decrypts the byte range {@code [from, to)}. */
+  /// Fetches and decrypts the byte range `[from, to)`.
   Pipeline<Chunk> range(long from, long to) {
     IntStream indexes =
         IntStream.range((int) (from / Slices.BYTES), from == to ? 0 : Slices.count(to));
@@ -85,7 +83,7 @@ final class PieceReader {
         last - first == slice.length ? slice : Arrays.copyOfRange(slice, first, last));
   }
 
-  /** Whether these bytes equal the file's plaintext slice at an index. Blocks. */
+  /// Whether these bytes equal the file's plaintext slice at an index. Blocks.
   boolean isSlice(int index, byte[] slice) {
     requireWanted();
     return slice.length == Slices.length(file.size(), index)
@@ -96,7 +94,7 @@ final class PieceReader {
     download.listener.accept(new FileProgressImpl(Stage.FETCHING, done, total));
   }
 
-  /** Ends the retries of the pieces that are still in flight. */
+  /// Ends the retries of the pieces that are still in flight.
   void stop() {
     isStopped = true;
   }

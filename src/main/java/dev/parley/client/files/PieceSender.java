@@ -12,10 +12,8 @@ import java.io.IOException;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Uploads one encrypted file to a node. After a failure it queries the missing pieces and resumes,
- * so only the pieces in flight are sent twice.
- */
+/// Uploads one encrypted file to a node. After a failure it queries the missing pieces and resumes,
+/// so only the pieces in flight are sent twice.
 final class PieceSender {
 
   private final FileRequests node;
@@ -24,7 +22,7 @@ final class PieceSender {
   private final long size;
   private final TransferRetries retries;
 
-  /** The bytes that the node currently has, and their high-water mark. */
+  /// The bytes that the node currently has, and their high-water mark.
   private long done;
 
   private long best;
@@ -38,10 +36,8 @@ final class PieceSender {
         new TransferRetries(node.requests(), upload.retryTimeout, PieceSender::isTemporary);
   }
 
-  /**
-   * Whether to resume the upload. That includes a node missing earlier parts of it after a restart
-   * or a failover.
-   */
+  /// Whether to resume the upload. That includes a node missing earlier parts of it after a restart
+  /// or a failover.
   static boolean isTemporary(Throwable failure) {
     return Retries.isTemporary(failure)
         || isRefusal(failure, "no_file")
@@ -104,9 +100,7 @@ final class PieceSender {
         .map(Slices.length(size, index));
   }
 
-  /**
-   * Encrypts a piece again, and fails if its content has changed: sending it would reuse a nonce.
-   */
+  /// Encrypts a piece again, and fails if its content has changed: sending it would reuse a nonce.
   private byte[] piece(int index) throws IOException {
     upload.requireWanted();
     byte[] piece = sealed.cipher().seal(index, upload.content.read(index));

@@ -9,10 +9,8 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/**
- * Runs a task for each piece with bounded concurrency, and returns the results in order, which
- * bounds the pieces in memory. Request the next result only after the previous one has completed.
- */
+/// Runs a task for each piece with bounded concurrency, and returns the results in order, which
+/// bounds the pieces in memory. Request the next result only after the previous one has completed.
 final class Pipeline<T> {
 
   static final int MAX_IN_FLIGHT = 4;
@@ -39,13 +37,13 @@ final class Pipeline<T> {
     return running.remove();
   }
 
-  /** Passes the results to an asynchronous consumer, one at a time. Stops at the first failure. */
+  /// Passes the results to an asynchronous consumer, one at a time. Stops at the first failure.
   Future<Void> forEach(Function<T, Future<?>> use) {
     return AsyncLoop.whileTrue(
         this::hasNext, () -> next().compose(result -> use.apply(result).mapEmpty()));
   }
 
-  /** Completes when the tasks that still run have ended. */
+  /// Completes when the tasks that still run have ended.
   Future<Void> settled() {
     return Future.join(running.stream().toList()).<Void>mapEmpty().otherwiseEmpty();
   }

@@ -5,13 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * The dimensions and duration of a video or audio attachment. The format is sniffed from the first
- * bytes, as in the web client's {@code file-format.ts}.
- *
- * @param width 0 for audio
- * @param height 0 for audio
- */
+/// The dimensions and duration of a video or audio attachment. The format is sniffed from the first
+/// bytes, as in the web client's `file-format.ts`.
+///
+/// @param width 0 for audio
+/// @param height 0 for audio
 record Playable(int width, int height, long milliseconds) {
 
   static final long UNKNOWN_DURATION = 1;
@@ -20,11 +18,11 @@ record Playable(int width, int height, long milliseconds) {
   private static final Playable VIDEO = new Playable(640, 360, UNKNOWN_DURATION);
   private static final int HEAD_BYTES = 12;
 
-  /** The MP4 brands of still images, such as AVIF and HEIC. */
+  /// The MP4 brands of still images, such as AVIF and HEIC.
   private static final Pattern STILL_BRANDS =
       Pattern.compile("avi[fs]|hei[cxms]|hev[cxms]|m[is]f1|crx ");
 
-  /** Describes a video or audio file; empty for other content. May block. */
+  /// Describes a video or audio file; empty for other content. May block.
   static Optional<Playable> of(Slices content) throws IOException {
     byte[] first = content.read(0);
     String head =
@@ -41,7 +39,7 @@ record Playable(int width, int height, long milliseconds) {
     return isWav || head.startsWith("OggS") || isMp3(head) ? Optional.of(SOUND) : Optional.empty();
   }
 
-  /** Detects MP3 by an ID3 tag or a layer III frame header. */
+  /// Detects MP3 by an ID3 tag or a layer III frame header.
   private static boolean isMp3(String head) {
     return head.startsWith("ID3")
         || (head.length() > 1 && head.charAt(0) == 0xff && (head.charAt(1) & 0xe6) == 0xe2);

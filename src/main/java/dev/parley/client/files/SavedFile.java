@@ -25,10 +25,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A resumable download into a directory. It writes a hidden partial file, which a later attempt
- * verifies and continues, and renames it on completion. The methods block.
- */
+/// A resumable download into a directory. It writes a hidden partial file, which a later attempt
+/// verifies and continues, and renames it on completion. The methods block.
 final class SavedFile {
 
   private static final int MAX_COPIES = 1_000;
@@ -42,7 +40,7 @@ final class SavedFile {
 
   private Path partial;
 
-  /** The partial file, while it is open and locked. */
+  /// The partial file, while it is open and locked.
   private @Nullable FileChannel channel;
 
   SavedFile(PieceReader reader, FileDownload download, Path directory) {
@@ -55,7 +53,7 @@ final class SavedFile {
     partial = partial(1);
   }
 
-  /** Fetches what is missing, and returns the path of the whole file. */
+  /// Fetches what is missing, and returns the path of the whole file.
   Path save() throws IOException {
     try {
       await(reader.open());
@@ -76,7 +74,7 @@ final class SavedFile {
     return publish();
   }
 
-  /** Finds a complete copy of the file from an earlier download. */
+  /// Finds a complete copy of the file from an earlier download.
   private Optional<Path> findWhole() throws IOException {
     if (!Files.isDirectory(directory)) {
       throw new RefusedException(NOT_FOUND, "there is no directory " + directory);
@@ -100,7 +98,7 @@ final class SavedFile {
     }
   }
 
-  /** Opens the partial file, and returns the length of its verified prefix. */
+  /// Opens the partial file, and returns the length of its verified prefix.
   private long open() throws IOException {
     FileChannel opened = openPartial();
     try {
@@ -120,7 +118,7 @@ final class SavedFile {
     return valid;
   }
 
-  /** Opens the partial file, skipping names that foreign files occupy. */
+  /// Opens the partial file, skipping names that foreign files occupy.
   private FileChannel openPartial() throws IOException {
     for (int copy = 1; copy <= MAX_COPIES; copy++) {
       partial = partial(copy);
@@ -145,7 +143,7 @@ final class SavedFile {
     return valid;
   }
 
-  /** Renames the completed file, adding a number if its name is taken. */
+  /// Renames the completed file, adding a number if its name is taken.
   private Path publish() throws IOException {
     requireNonNull(channel).force(true);
     for (int copy = 1; copy <= MAX_COPIES; copy++) {
@@ -160,7 +158,7 @@ final class SavedFile {
     throw new RefusedException(LIMIT_EXCEEDED, "there are too many files called " + name(1));
   }
 
-  /** Renames by a hard link, which unlike a move fails atomically if the target exists. */
+  /// Renames by a hard link, which unlike a move fails atomically if the target exists.
   private void rename(Path target) throws IOException {
     try {
       Files.createLink(target, partial);
@@ -172,7 +170,7 @@ final class SavedFile {
     Files.deleteIfExists(partial);
   }
 
-  /** Cleans up after a failure. The partial file is kept if a retry may succeed. */
+  /// Cleans up after a failure. The partial file is kept if a retry may succeed.
   private void abandon(Exception failure) {
     boolean isFinal = failure instanceof FileException it && it.reason() != Reason.INCOMPLETE;
     try (FileChannel open = channel) {

@@ -6,20 +6,18 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.Arrays;
 
-/**
- * Random access to the plaintext of a file, in fixed-size slices. Any thread may read any slice
- * repeatedly.
- */
+/// Random access to the plaintext of a file, in fixed-size slices. Any thread may read any slice
+/// repeatedly.
 interface Slices {
 
   int BYTES = Pieces.SLICE_BYTES;
 
   long size();
 
-  /** Reads one slice. May block. */
+  /// Reads one slice. May block.
   byte[] read(int index) throws IOException;
 
-  /** Returns the whole content, which the caller must not modify. May block. */
+  /// Returns the whole content, which the caller must not modify. May block.
   default byte[] readAll() throws IOException {
     ByteBuffer whole = ByteBuffer.allocate(Math.toIntExact(size()));
     for (int index = 0; whole.hasRemaining(); index++) {
@@ -62,7 +60,7 @@ interface Slices {
     };
   }
 
-  /** Reads a range of a channel; fewer bytes if it ends earlier. */
+  /// Reads a range of a channel; fewer bytes if it ends earlier.
   static byte[] read(FileChannel channel, long position, int length) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(length);
     while (bytes.hasRemaining()) {

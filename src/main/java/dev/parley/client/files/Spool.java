@@ -11,10 +11,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 
-/**
- * A temporary copy of content that an upload has to read twice. It is encrypted with a key that
- * exists only in memory, and the system deletes it when it is closed or the process ends.
- */
+/// A temporary copy of content that an upload has to read twice. It is encrypted with a key that
+/// exists only in memory, and the system deletes it when it is closed or the process ends.
 final class Spool implements Slices {
 
   private final PieceCipher cipher =
@@ -31,7 +29,7 @@ final class Spool implements Slices {
             StandardOpenOption.DELETE_ON_CLOSE);
   }
 
-  /** Reads a stream to its end. Content of one slice stays in memory. */
+  /// Reads a stream to its end. Content of one slice stays in memory.
   static Slices of(InputStream in) throws IOException {
     byte[] slice = in.readNBytes(BYTES);
     if (slice.length < BYTES) {
@@ -50,7 +48,7 @@ final class Spool implements Slices {
     }
   }
 
-  /** Adds the next slice. Only the last one may be short. */
+  /// Adds the next slice. Only the last one may be short.
   @SuppressWarnings("NonAtomicVolatileUpdate") // Slices are appended one after the other.
   void append(byte[] slice) throws IOException {
     if (size + slice.length > Attachment.MAX_BYTES) {

@@ -11,9 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * Retries one step of a transfer with backoff, until it has failed for too long without progress.
- */
+/// Retries one step of a transfer with backoff, until it has failed for too long without progress.
 final class TransferRetries {
 
   static final Duration DEFAULT = Duration.ofMinutes(1);
@@ -44,7 +42,7 @@ final class TransferRetries {
         .map(_ -> result.get());
   }
 
-  /** Resets the backoff and the retry timeout. */
+  /// Resets the backoff and the retry timeout.
   void progressed() {
     failures.set(0);
   }

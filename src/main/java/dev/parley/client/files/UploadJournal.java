@@ -18,25 +18,19 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Persists the started uploads that no message references yet, so that a later process can resume
- * or withdraw them. The methods block.
- */
+/// Persists the started uploads that no message references yet, so that a later process can resume
+/// or withdraw them. The methods block.
 final class UploadJournal {
 
-  /**
-   * The maximum age of a resumable upload, since a file's retention runs from the time of its
-   * record.
-   */
+  /// The maximum age of a resumable upload, since a file's retention runs from the time of its
+  /// record.
   private static final Duration MAX_AGE = Duration.ofDays(1);
 
   private static final int MAX_ENTRIES = 256;
 
   private final DeviceStore store;
 
-  /**
-   * @param source the hash of the file's path; empty if it has none
-   */
+  /// @param source the hash of the file's path; empty if it has none
   record Entry(Recipient chat, String source, Bytes key, Hash id, long begunMs) {
 
     boolean isAbandoned(long nowMs) {

@@ -28,7 +28,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Uploads the files of a message, and withdraws those whose message will never be sent. */
+/// Uploads the files of a message, and withdraws those whose message will never be sent.
 final class Uploader {
 
   private final ParleyClientImpl client;
@@ -39,7 +39,7 @@ final class Uploader {
     this.journal = journal;
   }
 
-  /** Uploads the files one after the other, and then sends their message. */
+  /// Uploads the files one after the other, and then sends their message.
   <T> T send(Recipient to, List<FileUpload> files, Function<List<Attachment>, Future<T>> message) {
     try {
       for (Entry old : journal.entries(entry -> entry.isAbandoned(client.nowMs()))) {
@@ -69,7 +69,7 @@ final class Uploader {
     }
   }
 
-  /** Whether a message may be stored although sending it has failed. */
+  /// Whether a message may be stored although sending it has failed.
   private static boolean mayBeStored(@Nullable Throwable failure) {
     return failure instanceof UnconfirmedException
         || failure instanceof ClosedException
@@ -77,10 +77,8 @@ final class Uploader {
         || failure instanceof UncheckedIOException;
   }
 
-  /**
-   * Sends the message after removing its files from the journal, so that cleanup never withdraws a
-   * file that a message references.
-   */
+  /// Sends the message after removing its files from the journal, so that cleanup never withdraws a
+  /// file that a message references.
   private <T> T sendMessage(List<FileUpload> files, Function<List<Attachment>, Future<T>> message) {
     synchronized (this) {
       files.forEach(FileUpload::requireWanted);
@@ -101,9 +99,7 @@ final class Uploader {
     }
   }
 
-  /**
-   * @param failure why sending the message failed, if it did
-   */
+  /// @param failure why sending the message failed, if it did
   private void finish(List<FileUpload> files, @Nullable Throwable failure) {
     for (FileUpload file : files) {
       file.isSent = failure == null;
@@ -137,10 +133,8 @@ final class Uploader {
     sendPieces(file, sealed);
   }
 
-  /**
-   * Completes an earlier upload, or else withdraws it and returns false. The old key is used only
-   * if it gives the old file id, which proves the same content.
-   */
+  /// Completes an earlier upload, or else withdraws it and returns false. The old key is used only
+  /// if it gives the old file id, which proves the same content.
   private boolean resume(FileUpload file, Entry begun) {
     Recipient to = begun.chat();
     SealedFile again =
@@ -185,7 +179,7 @@ final class Uploader {
     await(new PieceSender(requests(sealed.chat(), sealed.id()), file, sealed).send());
   }
 
-  /** Throws if an upload cannot be attached to a message in this chat. */
+  /// Throws if an upload cannot be attached to a message in this chat.
   static void requireUnused(Recipient to, FileUpload file) {
     SealedFile sealed = file.sealed;
     if (file.isSent || sealed != null && !sealed.chat().equals(to)) {
@@ -194,7 +188,7 @@ final class Uploader {
     }
   }
 
-  /** Cancels an upload, unless its message is already being sent. Does not block. */
+  /// Cancels an upload, unless its message is already being sent. Does not block.
   synchronized Optional<SealedFile> cancel(FileUpload file) {
     if (file.isInMessage) {
       return Optional.empty();
@@ -203,9 +197,7 @@ final class Uploader {
     return takeBack(file);
   }
 
-  /**
-   * Resets an upload, and returns the encrypted file to withdraw. Sending it again uses a new key.
-   */
+  /// Resets an upload, and returns the encrypted file to withdraw. Sending it again uses a new key.
   private static Optional<SealedFile> takeBack(FileUpload file) {
     SealedFile sealed = file.sealed;
     if (sealed == null || file.mayBeSent) {
@@ -215,7 +207,7 @@ final class Uploader {
     return Optional.of(sealed);
   }
 
-  /** Withdraws a file from the nodes. Only retryable failures are thrown. */
+  /// Withdraws a file from the nodes. Only retryable failures are thrown.
   void withdraw(Recipient chat, Hash id) {
     try {
       await(requests(chat, id).withdraw());

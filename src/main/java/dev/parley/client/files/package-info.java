@@ -1,6 +1,4 @@
-/**
- * Resumable upload and download of encrypted attachments. {@link FileClient} is the entry point.
- */
+/// Resumable upload and download of encrypted attachments. [FileClient] is the entry point.
 @NullMarked
 package dev.parley.client.files;
 

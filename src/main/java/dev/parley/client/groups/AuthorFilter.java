@@ -10,11 +10,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Removes the messages whose authors may not write in their group. A node leaves two kinds to its
- * clients: the responses of a channel's readers, and messages with {@code to}, whoever wrote them.
- * Only these cost a request, for the group's newer ops. Thread-safe.
- */
+/// Removes the messages whose authors may not write in their group. A node leaves two kinds to its
+/// clients: the responses of a channel's readers, and messages with `to`, whoever wrote them. Only
+/// these cost a request, for the group's newer ops. Thread-safe.
 public final class AuthorFilter {
 
   private static final int CACHED_GROUPS = 32;
@@ -29,7 +27,7 @@ public final class AuthorFilter {
     this.groups = groups;
   }
 
-  /** Filters messages that a node has listed for one chat. */
+  /// Filters messages that a node has listed for one chat.
   public Future<List<Message>> apply(List<Message> messages) {
     if (messages.stream().noneMatch(AuthorFilter::isUncheckedByNode)) {
       return Future.succeededFuture(messages);

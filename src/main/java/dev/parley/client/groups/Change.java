@@ -16,12 +16,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The content of an op, before its parents are chosen and it is signed.
- *
- * @param target null for the op's author
- * @param needsOwnTime whether the op ends a role or erases data, so that a node must not date it
- */
+/// The content of an op, before its parents are chosen and it is signed.
+///
+/// @param target null for the op's author
+/// @param needsOwnTime whether the op ends a role or erases data, so that a node must not date it
 public record Change(
     OpType type,
     @Nullable Address target,
@@ -34,20 +32,18 @@ public record Change(
     return new Change(OpType.ADD, target, role, "", Terms.NONE, false);
   }
 
-  /** Creates the add that makes an admin an ordinary member. */
+  /// Creates the add that makes an admin an ordinary member.
   public static Change demote(Address admin) {
     return new Change(OpType.ADD, admin, Role.MEMBER, "", Terms.NONE, true);
   }
 
-  /** Creates a removal. With {@link Role#MEMBER} it also removes an admin. */
+  /// Creates a removal. With [Role#MEMBER] it also removes an admin.
   public static Change remove(Address target, Role role) {
     return new Change(OpType.REMOVE, target, role, "", Terms.NONE, true);
   }
 
-  /**
-   * Creates the removal of a link that the user turns off. A link ends by ancestry, so the op's
-   * date hides nothing, and any clock will do.
-   */
+  /// Creates the removal of a link that the user turns off. A link ends by ancestry, so the op's
+  /// date hides nothing, and any clock will do.
   public static Change turnOff(Address link) {
     return new Change(OpType.REMOVE, link, Role.INVITATION, "", Terms.NONE, false);
   }
@@ -56,11 +52,9 @@ public record Change(
     return new Change(OpType.SET_TITLE, null, Role.MEMBER, title, Terms.NONE, false);
   }
 
-  /**
-   * Creates a no-op set_title, which repeats the title and terms of the current title op. It omits
-   * the timer and the history setting: they stay in effect anyway, and repeating them could undo a
-   * concurrent change.
-   */
+  /// Creates a no-op set_title, which repeats the title and terms of the current title op. It omits
+  /// the timer and the history setting: they stay in effect anyway, and repeating them could undo a
+  /// concurrent change.
   static Change sameTitle(MemberOp titled) {
     return title(titled.title())
         .withTerms(
@@ -76,7 +70,7 @@ public record Change(
     return new Change(type, target, role, title, newTerms, needsOwnTime);
   }
 
-  /** Creates the add of a link. One that replaces a key dates its retirement. */
+  /// Creates the add of a link. One that replaces a key dates its retirement.
   public static Change invite(Address link, Terms terms) {
     return new Change(OpType.ADD, link, Role.INVITATION, "", terms, terms.has(Term.REPLACES));
   }
@@ -89,7 +83,7 @@ public record Change(
     return new Change(OpType.PURGE, null, Role.MEMBER, "", terms, true);
   }
 
-  /** Whether this change removes a user, or takes away their admin role. */
+  /// Whether this change removes a user, or takes away their admin role.
   boolean demotes(Address user) {
     return user.equals(target) && role == Role.MEMBER;
   }

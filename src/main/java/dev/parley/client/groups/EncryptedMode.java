@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The mode of a client that encrypts. Its stored ops keep a node from rolling a group back. */
+/// The mode of a client that encrypts. Its stored ops keep a node from rolling a group back.
 final class EncryptedMode implements GroupMode {
 
-  /** How long a removal waits for the node's clock. */
+  /// How long a removal waits for the node's clock.
   private static final long MAX_WAIT_MS = 30_000;
 
   private final SignedRequests requests;
@@ -58,7 +58,7 @@ final class EncryptedMode implements GroupMode {
     return kind == ChatKind.NETWORK || others < GroupClient.MAX_MEMBERS;
   }
 
-  /** An encrypted channel allows responses, since its readers must be able to request keys. */
+  /// An encrypted channel allows responses, since its readers must be able to request keys.
   @Override
   public Terms initialTerms(ChatKind kind, Terms given) {
     return kind == ChatKind.CHANNEL ? given.with(Term.RESPONSES) : given;
@@ -86,7 +86,7 @@ final class EncryptedMode implements GroupMode {
     return store.added(chat, user);
   }
 
-  /** A node that is missing the user's leave reports a successful join without storing one. */
+  /// A node that is missing the user's leave reports a successful join without storing one.
   @Override
   public Future<Void> verifyJoin(Hash chat) {
     return read(chat).compose(ops -> requests.compute(() -> requireJoined(GroupState.of(ops))));
@@ -101,10 +101,8 @@ final class EncryptedMode implements GroupMode {
     return null;
   }
 
-  /**
-   * Waits until the node's clock has passed the newest text of a user whose role ends. The node
-   * dates that op, and readers ignore what follows it without the role.
-   */
+  /// Waits until the node's clock has passed the newest text of a user whose role ends. The node
+  /// dates that op, and readers ignore what follows it without the role.
   @Override
   public Future<Void> awaitTextsOf(Hash chat, Address user) {
     return requests
@@ -126,10 +124,8 @@ final class EncryptedMode implements GroupMode {
             + " seconds ahead of the node's clock; try again then, and have that clock checked");
   }
 
-  /**
-   * The removal of another user must also take effect in the local store, since the node could hide
-   * it later. For that, the store needs all its ancestors.
-   */
+  /// The removal of another user must also take effect in the local store, since the node could
+  /// hide it later. For that, the store needs all its ancestors.
   @Override
   public Future<Void> checkBeforeSending(MemberOp op) {
     boolean isRemoval =

@@ -43,25 +43,19 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Implements {@link GroupClient}, and adds the methods that only Parley itself uses. All that
- * depends on whether the client encrypts is in its {@link GroupMode}.
- */
+/// Implements [GroupClient], and adds the methods that only Parley itself uses. All that depends on
+/// whether the client encrypts is in its [GroupMode].
 public final class GroupClientImpl implements GroupClient {
 
   private static final int CACHED = 4_096;
   private static final int PAGE = 500;
 
-  /**
-   * The maximum number of nodes behind a load balancer, each of which may list all ops of a group
-   * once.
-   */
+  /// The maximum number of nodes behind a load balancer, each of which may list all ops of a group
+  /// once.
   private static final int MAX_LISTING_NODES = 15;
 
-  /**
-   * Bounds the download far above any honest group, since a malicious node could return pages
-   * forever.
-   */
+  /// Bounds the download far above any honest group, since a malicious node could return pages
+  /// forever.
   static final int MAX_OPS = 500_000;
 
   private final SignedRequests requests;
@@ -70,7 +64,7 @@ public final class GroupClientImpl implements GroupClient {
   private final OpSender sender;
   private final OpChains chains;
 
-  /** A cache of chat kinds: a kind never changes, and is signed in every message to the group. */
+  /// A cache of chat kinds: a kind never changes, and is signed in every message to the group.
   private final Map<Hash, ChatKind> kinds = Collections.synchronizedMap(new BoundedMap<>(CACHED));
 
   public GroupClientImpl(SignedRequests requests, GroupMode mode, @Nullable JoinBudget budget) {
@@ -81,12 +75,12 @@ public final class GroupClientImpl implements GroupClient {
     this.chains = new OpChains(requests, opRequests);
   }
 
-  /** Sends the ops that this class has no method for. */
+  /// Sends the ops that this class has no method for.
   public OpSender sender() {
     return sender;
   }
 
-  /** Sends the changes that take several ops. */
+  /// Sends the changes that take several ops.
   public OpChains chains() {
     return chains;
   }
@@ -180,7 +174,7 @@ public final class GroupClientImpl implements GroupClient {
         .compose(receipt -> added(chat, target).map(receipt));
   }
 
-  /** Whether a group or channel has no room for another member. */
+  /// Whether a group or channel has no room for another member.
   public static boolean isFull(GroupState state) {
     return state.requireGroup().kind() != ChatKind.NETWORK
         && state.withoutNode().users().values().stream().filter(Membership::isMember).count()
@@ -191,12 +185,12 @@ public final class GroupClientImpl implements GroupClient {
     return new RefusedException(GROUP_FULL, "a group can have at most " + MAX_MEMBERS + " members");
   }
 
-  /** See {@link GroupMode#added}. */
+  /// See [GroupMode#added].
   public Future<Void> added(Hash chat, Address user) {
     return mode.added(chat, user);
   }
 
-  /** See {@link GroupMode#verifyJoin}. */
+  /// See [GroupMode#verifyJoin].
   public Future<Void> verifyJoin(Hash chat) {
     return mode.verifyJoin(chat);
   }
@@ -211,10 +205,8 @@ public final class GroupClientImpl implements GroupClient {
     return remove(chat, requests.address());
   }
 
-  /**
-   * Prepares to remove an admin and revert all of the admin's changes: removed members are
-   * restored, and added members are removed. Changes by others stay.
-   */
+  /// Prepares to remove an admin and revert all of the admin's changes: removed members are
+  /// restored, and added members are removed. Changes by others stay.
   public Future<Undo> prepareUndo(Hash chat, Address admin) {
     return mode.awaitTextsOf(chat, admin)
         .compose(_ -> ops(chat))
@@ -261,11 +253,9 @@ public final class GroupClientImpl implements GroupClient {
                     : same.terms().with(Term.PICTURE, ProfilePicture.prepare(file))));
   }
 
-  /**
-   * Sends a set_title op, which also carries the picture and the timer.
-   *
-   * @param edit derives the change from a no-op set_title
-   */
+  /// Sends a set_title op, which also carries the picture and the timer.
+  ///
+  /// @param edit derives the change from a no-op set_title
   public Future<Receipt> retitle(Hash chat, UnaryOperator<Change> edit) {
     return ops(chat)
         .map(ops ->
@@ -299,18 +289,16 @@ public final class GroupClientImpl implements GroupClient {
         null, after -> members(chat, pageSize, after), MemberPage::next, MemberPage::members);
   }
 
-  /** All ops that decide who is in a group, each verified: {@link GroupState#of} resolves them. */
+  /// All ops that decide who is in a group, each verified: [GroupState#of] resolves them.
   public Future<List<MemberOp>> ops(Hash chat) {
     return mode.ops(
         chat, () -> history(chat, History.NONE).map(history -> history.requireComplete().ops()));
   }
 
-  /**
-   * Fetches all verified ops of a group, and the heads that the node reports.
-   *
-   * @param known an earlier result, so that only newer ops are downloaded. Its ops are retained
-   *     even if the node no longer lists them, so that no node can roll back a removal.
-   */
+  /// Fetches all verified ops of a group, and the heads that the node reports.
+  ///
+  /// @param known an earlier result, so that only newer ops are downloaded. Its ops are retained
+  ///   even if the node no longer lists them, so that no node can roll back a removal.
   public Future<History> history(Hash chat, History known) {
     Map<Hash, MemberOp> read = new LinkedHashMap<>();
     known.ops().forEach(op -> read.put(op.key(), op));
@@ -348,7 +336,7 @@ public final class GroupClientImpl implements GroupClient {
         : members(chat, 1, null).map(MemberPage::kind);
   }
 
-  /** Caches the kind that the node reports. It never replaces a kind that the ops have proven. */
+  /// Caches the kind that the node reports. It never replaces a kind that the ops have proven.
   public void learn(Hash chat, ChatKind kind) {
     kinds.putIfAbsent(chat, kind);
   }

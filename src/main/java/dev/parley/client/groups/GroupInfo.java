@@ -16,35 +16,29 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A group's description and pinned messages. Each comes from the latest authorized configure op
- * that has a well-formed term for it.
- *
- * @param description empty if there is none
- * @param pins newest first
- */
+/// A group's description and pinned messages. Each comes from the latest authorized configure op
+/// that has a well-formed term for it.
+///
+/// @param description empty if there is none
+/// @param pins newest first
 public record GroupInfo(String description, List<Pin> pins) {
 
   public static final int MAX_DESCRIPTION_BYTES = 500;
   public static final int MAX_PINS = 5;
 
-  /**
-   * A reference to a pinned message. It is not a copy, which would survive a delete or a timer.
-   *
-   * @param ts the signed time of the message
-   */
+  /// A reference to a pinned message. It is not a copy, which would survive a delete or a timer.
+  ///
+  /// @param ts the signed time of the message
   public record Pin(Hash id, long ts) {}
 
-  /**
-   * @param ops the ops from which the state was computed
-   */
+  /// @param ops the ops from which the state was computed
   public static GroupInfo of(GroupState state, Collection<MemberOp> ops) {
     return new GroupInfo(
         state.lastWrite(ops, GroupInfo::descriptionIn).orElse(""),
         state.lastWrite(ops, GroupInfo::pinsIn).orElse(List.of()));
   }
 
-  /** Returns the description that an op sets, without checking its authorization. */
+  /// Returns the description that an op sets, without checking its authorization.
   public static Optional<String> descriptionIn(MemberOp op) {
     try {
       return termOf(op, Term.DESCRIPTION)
@@ -55,7 +49,7 @@ public record GroupInfo(String description, List<Pin> pins) {
     }
   }
 
-  /** Returns the pins that an op sets, without checking its authorization. */
+  /// Returns the pins that an op sets, without checking its authorization.
   public static Optional<List<Pin>> pinsIn(MemberOp op) {
     int length = Term.PINS.length();
     return termOf(op, Term.PINS)
@@ -81,7 +75,7 @@ public record GroupInfo(String description, List<Pin> pins) {
     return pins;
   }
 
-  /** The terms that set a description. Throws {@link MalformedException} if it is too long. */
+  /// The terms that set a description. Throws [MalformedException] if it is too long.
   public static Terms termsOf(String description) {
     byte[] value = Utf8.encode(description, "description");
     if (value.length > MAX_DESCRIPTION_BYTES) {

@@ -10,17 +10,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The ops of a group.
- *
- * @param heads the heads that the node reports
- * @param cursor where the node's list ended; empty if nothing was read
- */
+/// The ops of a group.
+///
+/// @param heads the heads that the node reports
+/// @param cursor where the node's list ended; empty if nothing was read
 public record History(List<MemberOp> ops, List<Hash> heads, String cursor) {
 
   public static final History NONE = new History(List.of(), List.of(), "");
 
-  /** Whether the ops include the heads and all their ancestors. If not, the node withholds some. */
+  /// Whether the ops include the heads and all their ancestors. If not, the node withholds some.
   public boolean isComplete() {
     Map<Hash, List<Hash>> prev = new HashMap<>();
     ops.forEach(op -> prev.put(op.key(), op.prev()));
@@ -35,7 +33,7 @@ public record History(List<MemberOp> ops, List<Hash> heads, String cursor) {
     return true;
   }
 
-  /** A copy with more ops. They replace those with the same id. */
+  /// A copy with more ops. They replace those with the same id.
   public History with(List<MemberOp> more) {
     Map<Hash, MemberOp> all = new LinkedHashMap<>();
     ops.forEach(op -> all.put(op.key(), op));
@@ -43,7 +41,7 @@ public record History(List<MemberOp> ops, List<Hash> heads, String cursor) {
     return new History(List.copyOf(all.values()), heads, cursor);
   }
 
-  /** Throws unless the history is complete, since a withheld op may be a removal. */
+  /// Throws unless the history is complete, since a withheld op may be a removal.
   public History requireComplete() {
     if (!isComplete()) {
       throw new UntrustedResponseException(

@@ -3,10 +3,8 @@ package dev.parley.client.groups;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.protocol.clock.Hlc;
 
-/**
- * The daily limit on the joins and links that a client's ops confirm without asking the user.
- * Thread-safe.
- */
+/// The daily limit on the joins and links that a client's ops confirm without asking the user.
+/// Thread-safe.
 public final class JoinBudget {
 
   static final int MAX_JOINS_PER_DAY = 200;
@@ -14,7 +12,7 @@ public final class JoinBudget {
   private long startMs;
   private int spent;
 
-  /** Charges joins to the budget, and throws if that would exceed the daily limit. */
+  /// Charges joins to the budget, and throws if that would exceed the daily limit.
   public synchronized void spend(int count, long nowMs) {
     if (nowMs - startMs >= Hlc.DAY_MS) {
       startMs = nowMs;

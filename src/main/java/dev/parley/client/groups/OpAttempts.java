@@ -18,35 +18,29 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
-/**
- * The optimistic retry loop for one group change. If the node rejects the op as stale, it is signed
- * again with the new heads, and with the joins that the node requires it to reference.
- *
- * @param <T> the node's response to a stored op
- */
+/// The optimistic retry loop for one group change. If the node rejects the op as stale, it is
+/// signed again with the new heads, and with the joins that the node requires it to reference.
+///
+/// @param <T> the node's response to a stored op
 public final class OpAttempts<T> {
 
-  /** The maximum number of attempts that fail without the node reporting further joins. */
+  /// The maximum number of attempts that fail without the node reporting further joins.
   static final int ATTEMPTS = 3;
 
-  /**
-   * The maximum number of retries with further joins, of which a malicious node could report any
-   * number.
-   */
+  /// The maximum number of retries with further joins, of which a malicious node could report any
+  /// number.
   private static final int ROUNDS = 200;
 
-  /** The kind of a chat, and the ops that the next op must reference. */
+  /// The kind of a chat, and the ops that the next op must reference.
   public record Heads(ChatKind kind, List<Hash> ids) {}
 
-  /** One author's access to one chat, over HTTP or inside a node. */
+  /// One author's access to one chat, over HTTP or inside a node.
   public interface Target<T> {
 
     Future<Heads> heads();
 
-    /**
-     * Verifies the op ids from a rejection before they are signed. By default a no-op, since a node
-     * trusts its own store.
-     */
+    /// Verifies the op ids from a rejection before they are signed. By default a no-op, since a
+    /// node trusts its own store.
     default Future<?> verify(List<Hash> ids) {
       return Future.succeededFuture();
     }
@@ -55,13 +49,11 @@ public final class OpAttempts<T> {
 
     Future<T> store(MemberOp op);
 
-    /** Stores a chain of ops, each of which references its predecessor. */
+    /// Stores a chain of ops, each of which references its predecessor.
     Future<?> storeAll(List<MemberOp> chain);
 
-    /**
-     * Returns the joins that a stale op failed to reference; an empty optional for any other
-     * failure.
-     */
+    /// Returns the joins that a stale op failed to reference; an empty optional for any other
+    /// failure.
     Optional<List<Hash>> unseen(Throwable failure);
   }
 
@@ -69,10 +61,10 @@ public final class OpAttempts<T> {
   private final Change change;
   private final IntConsumer budget;
 
-  /** All limited ops that the node has required the op to reference. */
+  /// All limited ops that the node has required the op to reference.
   private final Set<Hash> asked = new HashSet<>();
 
-  /** The required limited ops that no stored op references yet. */
+  /// The required limited ops that no stored op references yet.
   private final Set<Hash> unseen = new LinkedHashSet<>();
 
   private int attempts = ATTEMPTS;
@@ -84,17 +76,13 @@ public final class OpAttempts<T> {
     this.budget = budget;
   }
 
-  /**
-   * @param budget receives the number of further joins that the op would confirm, and throws to
-   *     prevent that
-   */
+  /// @param budget receives the number of further joins that the op would confirm, and throws to
+  ///   prevent that
   public static <T> Future<T> run(Target<T> target, Change change, IntConsumer budget) {
     return run(target, change, budget, List.of());
   }
 
-  /**
-   * @param alsoAfter ops to reference even if the node does not require them
-   */
+  /// @param alsoAfter ops to reference even if the node does not require them
   static <T> Future<T> run(
       Target<T> target, Change change, IntConsumer budget, List<Hash> alsoAfter) {
     OpAttempts<T> attempts = new OpAttempts<>(target, change, budget);
@@ -124,10 +112,8 @@ public final class OpAttempts<T> {
     return target.verify(more).compose(_ -> attempt());
   }
 
-  /**
-   * Returns the op's parents. If there are too many, a chain of empty configure ops references the
-   * excess first.
-   */
+  /// Returns the op's parents. If there are too many, a chain of empty configure ops references the
+  /// excess first.
   private Future<Collection<Hash>> prev(Heads heads) {
     Set<Hash> all = new LinkedHashSet<>(heads.ids());
     all.addAll(unseen);
@@ -148,7 +134,7 @@ public final class OpAttempts<T> {
         });
   }
 
-  /** Replaces the first ids in the queue with that of a new configure op which references them. */
+  /// Replaces the first ids in the queue with that of a new configure op which references them.
   private Future<MemberOp> nameFirst(ChatKind kind, Deque<Hash> ids) {
     List<Hash> first = Stream.generate(ids::pop).limit(Limits.PREV_OPS).toList();
     return target

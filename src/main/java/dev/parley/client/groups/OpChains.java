@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Sends several changes that revoke nothing, as ops that each reference their predecessor. */
+/// Sends several changes that revoke nothing, as ops that each reference their predecessor.
 public final class OpChains {
 
   private final SignedRequests requests;
@@ -23,14 +23,14 @@ public final class OpChains {
     this.ops = ops;
   }
 
-  /** Sends a chain that follows a chat's heads. Returns the receipt of the first change. */
+  /// Sends a chain that follows a chat's heads. Returns the receipt of the first change.
   public Future<Receipt> append(Hash chat, List<Change> changes) {
     return ops.verifiedHeads(chat, List.of())
         .compose(heads -> sign(chat, heads.kind(), heads.ids(), changes))
         .compose(chain -> ops.postAll(chain, OpRequests.LARGE_OPS_PER_REQUEST));
   }
 
-  /** Sends a create op followed by changes. Returns the receipt of the create. */
+  /// Sends a create op followed by changes. Returns the receipt of the create.
   Future<Receipt> create(Function<Signed, MemberOp> create, List<Change> changes) {
     return create(create, changes, OpAttempts.ATTEMPTS);
   }

@@ -27,10 +27,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * The steps by which one user's ops reach a node: choosing verified parents, signing and posting.
- * {@link OpSender} and {@link OpChains} combine them. Thread-safe.
- */
+/// The steps by which one user's ops reach a node: choosing verified parents, signing and posting.
+/// [OpSender] and [OpChains] combine them. Thread-safe.
 final class OpRequests {
 
   private static final int CACHED = 4_096;
@@ -38,7 +36,7 @@ final class OpRequests {
 
   static final int OPS_PER_REQUEST = 100;
 
-  /** A smaller batch size for ops with terms or many parents, to keep requests small. */
+  /// A smaller batch size for ops with terms or many parents, to keep requests small.
   static final int LARGE_OPS_PER_REQUEST = 25;
 
   private final SignedRequests requests;
@@ -46,12 +44,10 @@ final class OpRequests {
   private final OpVerifier verifier;
   private final Function<Hash, Future<MemberPage>> heads;
 
-  /** The user's newest op in each group. The next op references it, so no node can roll it back. */
+  /// The user's newest op in each group. The next op references it, so no node can roll it back.
   private final Map<Hash, Hash> newest = Collections.synchronizedMap(new BoundedMap<>(CACHED));
 
-  /**
-   * @param heads fetches a page of a group's members, which names the heads
-   */
+  /// @param heads fetches a page of a group's members, which names the heads
   OpRequests(SignedRequests requests, GroupMode mode, Function<Hash, Future<MemberPage>> heads) {
     this.requests = requests;
     this.mode = mode;
@@ -59,7 +55,7 @@ final class OpRequests {
     this.heads = heads;
   }
 
-  /** Fetches and verifies the parents for the next op. */
+  /// Fetches and verifies the parents for the next op.
   Future<OpAttempts.Heads> verifiedHeads(Hash chat, List<Hash> ownAdds) {
     return heads
         .apply(chat)
@@ -69,9 +65,7 @@ final class OpRequests {
                 .map(ids -> new OpAttempts.Heads(page.kind(), ids)));
   }
 
-  /**
-   * Selects an op's parents, up to the limit: the heads, the user's adds and the user's newest op.
-   */
+  /// Selects an op's parents, up to the limit: the heads, the user's adds and the user's newest op.
   private List<Hash> named(MemberPage group, List<Hash> ownAdds) {
     return Stream.of(
             group.heads().stream(), ownAdds.stream(), Stream.ofNullable(newest.get(group.chat())))
@@ -81,7 +75,7 @@ final class OpRequests {
         .toList();
   }
 
-  /** See {@link OpVerifier#verify}. */
+  /// See [OpVerifier#verify].
   Future<List<Hash>> verify(Hash chat, List<Hash> ids) {
     return verifier.verify(chat, ids);
   }
@@ -91,16 +85,14 @@ final class OpRequests {
     return change.needsOwnTime() ? requests.signWithOwnTime(op) : requests.sign(op);
   }
 
-  /**
-   * Sends one op.
-   *
-   * @param undo whether the op is meant to invalidate ops that are not its ancestors
-   */
+  /// Sends one op.
+  ///
+  /// @param undo whether the op is meant to invalidate ops that are not its ancestors
   Future<Receipt> post(MemberOp op, boolean undo) {
     return mode.checkBeforeSending(op).compose(_ -> postBatch(List.of(op), undo));
   }
 
-  /** Sends a chain of ops in order; returns the receipt of the first op. */
+  /// Sends a chain of ops in order; returns the receipt of the first op.
   Future<Receipt> postAll(List<MemberOp> ops, int perRequest) {
     return AsyncLoop.map(Chunks.of(ops, perRequest), some -> postBatch(some, false))
         .map(receipts -> receipts.getFirst());
@@ -108,10 +100,8 @@ final class OpRequests {
 
   private record Posted(Receipt receipt, List<MemberOp> ops) {}
 
-  /**
-   * Sends ops, and stores them locally right away, so that they can be re-uploaded even if their
-   * events never arrive.
-   */
+  /// Sends ops, and stores them locally right away, so that they can be re-uploaded even if their
+  /// events never arrive.
   private Future<Receipt> postBatch(List<MemberOp> ops, boolean undo) {
     MemberOp last = ops.getLast();
     return requests
@@ -132,14 +122,14 @@ final class OpRequests {
         .compose(posted -> mode.keep(posted.ops).map(posted.receipt));
   }
 
-  /** Signs an op again for the receiving node, if necessary. Its id does not change. */
+  /// Signs an op again for the receiving node, if necessary. Its id does not change.
   private static MemberOp signedBy(RequestSigner author, MemberOp op) {
     return op.signed().origin().equals(author.node())
         ? op
         : author.record(op.signed().originTs(), op::signed);
   }
 
-  /** Whether an op was not stored because the group had changed, or its time was wrong. */
+  /// Whether an op was not stored because the group had changed, or its time was wrong.
   static boolean isStale(Throwable failure) {
     return failure instanceof ApiException refusal && STALE.contains(refusal.code());
   }

@@ -19,14 +19,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Signs and sends one change of a user, in a group or in the roster. */
+/// Signs and sends one change of a user, in a group or in the roster.
 public final class OpSender {
 
   private final SignedRequests requests;
   private final OpRequests ops;
   private final GroupMode mode;
 
-  /** Limits the joins that ops confirm. Absent if the user has allowed any number. */
+  /// Limits the joins that ops confirm. Absent if the user has allowed any number.
   private final @Nullable JoinBudget budget;
 
   OpSender(SignedRequests requests, OpRequests ops, GroupMode mode, @Nullable JoinBudget budget) {
@@ -36,12 +36,12 @@ public final class OpSender {
     this.budget = budget;
   }
 
-  /** Sends a change that invalidates no other op. May fail with {@link ManyJoinsException}. */
+  /// Sends a change that invalidates no other op. May fail with [ManyJoinsException].
   public Future<Receipt> send(Hash chat, Change change) {
     return send(chat, change, new Parents.Latest(List.of()));
   }
 
-  /** Sends a change with the given parents. */
+  /// Sends a change with the given parents.
   public Future<Receipt> send(Hash chat, Change change, Parents parents) {
     return switch (parents) {
       case Parents.Latest(List<Hash> also) -> sendAfterLatest(chat, change, also);
@@ -76,11 +76,9 @@ public final class OpSender {
     }
   }
 
-  /**
-   * Returns the user's adds that a leave revokes. The leave references them directly, so it stays
-   * valid even if the heads become unauthorized. Best-effort: a node that cannot list them must not
-   * prevent leaving.
-   */
+  /// Returns the user's adds that a leave revokes. The leave references them directly, so it stays
+  /// valid even if the heads become unauthorized. Best-effort: a node that cannot list them must
+  /// not prevent leaving.
   private Future<List<Hash>> ownAdds(Hash chat, Change change) {
     if (!change.demotes(requests.address())) {
       return Future.succeededFuture(List.of());

@@ -17,22 +17,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Verifies op ids from a node before the user signs them: an op with a missing ancestor never takes
- * effect. Only unknown ancestors are downloaded, so a flood of joins adds no cost. Thread-safe.
- */
+/// Verifies op ids from a node before the user signs them: an op with a missing ancestor never
+/// takes effect. Only unknown ancestors are downloaded, so a flood of joins adds no cost.
+/// Thread-safe.
 final class OpVerifier {
 
   private static final int CACHED = 16_384;
   private static final int PAGE = 500;
 
-  /** Limits the ids in a query, to keep the HTTP request line short. */
+  /// Limits the ids in a query, to keep the HTTP request line short.
   private static final int IDS_PER_REQUEST = 50;
 
-  /**
-   * The maximum number of consecutive downloads without progress. Retries help because a load
-   * balancer may pick a node that does not have an op yet.
-   */
+  /// The maximum number of consecutive downloads without progress. Retries help because a load
+  /// balancer may pick a node that does not have an op yet.
   private static final int ATTEMPTS = 3;
 
   private record OpId(Hash chat, Hash id) {}
@@ -40,7 +37,7 @@ final class OpVerifier {
   private final SignedRequests requests;
   private final GroupMode mode;
 
-  /** The ops that are verified together with all their ancestors. */
+  /// The ops that are verified together with all their ancestors.
   private final Set<OpId> complete =
       Collections.synchronizedSet(Collections.newSetFromMap(new BoundedMap<>(CACHED)));
 
@@ -49,12 +46,12 @@ final class OpVerifier {
     this.mode = mode;
   }
 
-  /** Records a stored op of the user, whose ancestors were verified before it was signed. */
+  /// Records a stored op of the user, whose ancestors were verified before it was signed.
   void trust(MemberOp op) {
     complete.add(new OpId(op.chat(), op.key()));
   }
 
-  /** Returns the ids. Fails unless they and all their ancestors are signed ops of the chat. */
+  /// Returns the ids. Fails unless they and all their ancestors are signed ops of the chat.
   Future<List<Hash>> verify(Hash chat, List<Hash> ids) {
     if (ids.stream().allMatch(id -> complete.contains(new OpId(chat, id)))) {
       return Future.succeededFuture(ids);
@@ -81,7 +78,7 @@ final class OpVerifier {
       this.missing = new LinkedHashSet<>(ids);
     }
 
-    /** Continues the walk with more verified ops, and returns whether it has advanced. */
+    /// Continues the walk with more verified ops, and returns whether it has advanced.
     boolean visit(List<MemberOp> ops) {
       ops.forEach(op -> available.put(op.key(), op));
       int before = visited.size();
@@ -127,9 +124,7 @@ final class OpVerifier {
           });
     }
 
-    /**
-     * Stores the downloaded ancestors, without which the user's op would have no effect locally.
-     */
+    /// Stores the downloaded ancestors, without which the user's op would have no effect locally.
     private Future<Void> finish() {
       return mode.keep(downloaded)
           .andThen(result -> {

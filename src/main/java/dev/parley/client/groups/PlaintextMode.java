@@ -10,7 +10,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The mode of a client that does not encrypt. It stores nothing, and leaves checks to the node. */
+/// The mode of a client that does not encrypt. It stores nothing, and leaves checks to the node.
 final class PlaintextMode implements GroupMode {
 
   @Override
@@ -38,7 +38,7 @@ final class PlaintextMode implements GroupMode {
     return given;
   }
 
-  /** Without the ops, whoever gets the member role may have been an admin. */
+  /// Without the ops, whoever gets the member role may have been an admin.
   @Override
   public Future<Change> prepareAdd(Hash chat, Address target, Role role) {
     return Future.succeededFuture(

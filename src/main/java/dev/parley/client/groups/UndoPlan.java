@@ -26,10 +26,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Finds the ops that the removal of an admin must reference, so that it reverts all of the admin's
- * changes and nothing else. The invitees of the admin's links are removed too.
- */
+/// Finds the ops that the removal of an admin must reference, so that it reverts all of the admin's
+/// changes and nothing else. The invitees of the admin's links are removed too.
 final class UndoPlan {
 
   private final SignedRequests requests;
@@ -37,10 +35,10 @@ final class UndoPlan {
   private final List<MemberOp> ops;
   private final Map<Hash, MemberOp> byId = new HashMap<>();
 
-  /** For each op, the ops that reference it. */
+  /// For each op, the ops that reference it.
   private final Map<Hash, List<Hash>> next = new HashMap<>();
 
-  /** The ops to keep, even if the admin made them or they descend from the admin's ops. */
+  /// The ops to keep, even if the admin made them or they descend from the admin's ops.
   private final Set<Hash> kept = new HashSet<>();
 
   UndoPlan(SignedRequests requests, Address admin, List<MemberOp> ops) {
@@ -83,7 +81,7 @@ final class UndoPlan {
     return GroupState.of(all);
   }
 
-  /** Keeps the effective ops that add the admin, and their ancestors; false if none is new. */
+  /// Keeps the effective ops that add the admin, and their ancestors; false if none is new.
   private boolean keepAdds(GroupState state) {
     List<Hash> adds =
         ops.stream()
@@ -94,11 +92,9 @@ final class UndoPlan {
     return kept.addAll(reachable(adds, this::prev));
   }
 
-  /**
-   * Returns the newest effective ops that do not descend from an op of the admin, except for kept
-   * ops. Omits joins other than the admin's own, since they are authorized without being
-   * referenced.
-   */
+  /// Returns the newest effective ops that do not descend from an op of the admin, except for kept
+  /// ops. Omits joins other than the admin's own, since they are authorized without being
+  /// referenced.
   private List<Hash> newestWithoutAdmin(Set<Hash> counting) {
     List<Hash> byAdmin =
         ops.stream()
@@ -121,7 +117,7 @@ final class UndoPlan {
         .toList();
   }
 
-  /** Whether a link has signed the op: it references only the add of that link. */
+  /// Whether a link has signed the op: it references only the add of that link.
   private boolean isJoin(MemberOp op) {
     MemberOp add = op.prev().size() == 1 ? byId.get(op.prev().getFirst()) : null;
     return add != null
@@ -134,7 +130,7 @@ final class UndoPlan {
     return byId.containsKey(id) ? byId.get(id).prev() : List.of();
   }
 
-  /** Returns the transitive closure of some ops under {@code step}. */
+  /// Returns the transitive closure of some ops under `step`.
   private static Set<Hash> reachable(Collection<Hash> start, Function<Hash, List<Hash>> step) {
     Set<Hash> found = new HashSet<>();
     for (Deque<Hash> open = new ArrayDeque<>(start); !open.isEmpty(); ) {

@@ -1,4 +1,4 @@
-/** Builds, signs and sends the membership ops of groups and of the roster. */
+/// Builds, signs and sends the membership ops of groups and of the roster.
 @NullMarked
 package dev.parley.client.groups;
 

@@ -29,7 +29,7 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests with the JDK's HTTP client, one at a time, on the caller's thread. */
+/// Sends requests with the JDK's HTTP client, one at a time, on the caller's thread.
 public final class BlockingHttp implements HttpTransport.Http {
 
   private final ClientOptions options;
@@ -100,10 +100,10 @@ public final class BlockingHttp implements HttpTransport.Http {
     }
   }
 
-  /** The timeouts of a whole exchange and of each read, and the size limit of its response. */
+  /// The timeouts of a whole exchange and of each read, and the size limit of its response.
   private record Bounds(Duration whole, Duration idle, int maxBytes) {}
 
-  /** The cheap first request of a command has a shorter timeout, to detect a hanging node early. */
+  /// The cheap first request of a command has a shorter timeout, to detect a hanging node early.
   private Bounds boundsOf(URI node, String path) {
     boolean isProbe =
         path.equals("/node") && node.equals(nodes.given().getFirst()) && nodes.hasSeveral();
@@ -113,7 +113,7 @@ public final class BlockingHttp implements HttpTransport.Http {
     return new Bounds(whole, idle, HttpTransport.MAX_RESPONSE_BYTES);
   }
 
-  /** The JDK reuses a connection only with the same factory. Plain HTTP need not load TLS. */
+  /// The JDK reuses a connection only with the same factory. Plain HTTP need not load TLS.
   private synchronized SSLSocketFactory sockets() {
     if (sockets == null) {
       sockets = new RoutedSocketFactory(HttpsURLConnection.getDefaultSSLSocketFactory(), _ -> {});
@@ -133,10 +133,8 @@ public final class BlockingHttp implements HttpTransport.Http {
     return request;
   }
 
-  /**
-   * Supplies credentials only to the proxy, and only once, since the JDK would retry wrong ones
-   * twenty times.
-   */
+  /// Supplies credentials only to the proxy, and only once, since the JDK would retry wrong ones
+  /// twenty times.
   private static final class ProxyLogin extends Authenticator {
 
     private final HttpsProxy proxy;
@@ -157,7 +155,7 @@ public final class BlockingHttp implements HttpTransport.Http {
     }
   }
 
-  /** Reads the body with an overall deadline, since the JDK's timeout applies to each read only. */
+  /// Reads the body with an overall deadline, since the JDK's timeout applies to each read only.
   private byte[] read(InputStream in, long deadline, int maxBytes) throws IOException {
     ByteArrayOutputStream answer = new ByteArrayOutputStream();
     byte[] chunk = new byte[16 * 1024];
@@ -193,7 +191,7 @@ public final class BlockingHttp implements HttpTransport.Http {
     }
   }
 
-  /** Does nothing, since the JDK closes idle connections itself. */
+  /// Does nothing, since the JDK closes idle connections itself.
   @Override
   public Future<Void> close() {
     return Future.succeededFuture();

@@ -40,32 +40,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The HTTP layer below {@link SignedRequests}. It sends one request with its signature headers to
- * one node, and parses the JSON response or error. It also echoes the tokens of recent writes, for
- * read-your-writes consistency across sibling nodes. Thread-safe.
- */
+/// The HTTP layer below [SignedRequests]. It sends one request with its signature headers to one
+/// node, and parses the JSON response or error. It also echoes the tokens of recent writes, for
+/// read-your-writes consistency across sibling nodes. Thread-safe.
 public final class HttpTransport {
 
-  /** The size limit of a response: about 500 messages of the largest size. */
+  /// The size limit of a response: about 500 messages of the largest size.
   static final int MAX_RESPONSE_BYTES = 128 * 1024 * 1024;
 
   static final String WRITTEN = "X-Written";
 
-  /** The header with the node's time. A proxy may have put its own into {@code Date}. */
+  /// The header with the node's time. A proxy may have put its own into `Date`.
   static final String NODE_TIME = "X-Date";
 
-  /**
-   * How many read-your-writes tokens a request carries: for own writes, and for ops seen as events.
-   */
+  /// How many read-your-writes tokens a request carries: for own writes, and for ops seen as
+  /// events.
   private static final int MAX_WRITES = 8;
 
   private static final int MAX_SEEN_OPS = 4;
 
-  /**
-   * How long a write token is sent. By then gossip or anti-entropy sync should have replicated the
-   * record.
-   */
+  /// How long a write token is sent. By then gossip or anti-entropy sync should have replicated the
+  /// record.
   static final long WRITE_LIFETIME_MS = 30_000;
 
   private static final Pattern TOKEN = Pattern.compile("[a-z0-9.]{1,128}");
@@ -74,22 +69,20 @@ public final class HttpTransport {
   private static final String BYTES = "application/octet-stream";
   private static final String EVENTS = "text/event-stream";
 
-  /** A minimal JSON codec, since Vert.x's default one initializes all of Jackson, which is slow. */
+  /// A minimal JSON codec, since Vert.x's default one initializes all of Jackson, which is slow.
   public static final JacksonCodec JSON = new JacksonCodec();
 
-  /** Sends requests, and runs work that would block an event loop. */
+  /// Sends requests, and runs work that would block an event loop.
   public interface Http {
     Future<Response> send(
         URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body);
 
-    /**
-     * Sends a request that uploads or downloads file content. The response may be as large as a
-     * piece.
-     */
+    /// Sends a request that uploads or downloads file content. The response may be as large as a
+    /// piece.
     Future<Response> transfer(
         URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body);
 
-    /** Sends a GET for a streaming response, which is returned paused. */
+    /// Sends a GET for a streaming response, which is returned paused.
     Future<HttpClientResponse> open(
         URI node, String path, Map<String, String> headers, Duration held);
 
@@ -100,16 +93,14 @@ public final class HttpTransport {
     Future<Void> close();
   }
 
-  /**
-   * A response of the node.
-   *
-   * @param date the {@code Date} header
-   * @param written the {@code X-Written} header
-   */
+  /// A response of the node.
+  ///
+  /// @param date the `Date` header
+  /// @param written the `X-Written` header
   public record Response(
       int status, @Nullable String date, @Nullable String written, byte[] body) {}
 
-  /** A read-your-writes token from a node, and the user who signed that write. */
+  /// A read-your-writes token from a node, and the user who signed that write.
   private record Write(Address user, String token) {}
 
   private final Http http;
@@ -132,28 +123,22 @@ public final class HttpTransport {
     return confirmedClock;
   }
 
-  /**
-   * Stores the tokens of an {@code X-Written} header, so that a sibling waits for these records
-   * before serving later requests.
-   */
+  /// Stores the tokens of an `X-Written` header, so that a sibling waits for these records before
+  /// serving later requests.
   void addWriteTokens(Address user, String header) {
     Stream.of(header.split(",", MAX_WRITES + MAX_SEEN_OPS + 1))
         .filter(TOKEN.asMatchPredicate())
         .forEach(token -> writes.add(new Write(user, token)));
   }
 
-  /**
-   * Stores a token for an op seen as an event, since the next request may query its group at a
-   * sibling.
-   */
+  /// Stores a token for an op seen as an event, since the next request may query its group at a
+  /// sibling.
   void addSeenOp(Hash op) {
     seenOps.add(OP_TOKEN + op.toHex());
   }
 
-  /**
-   * Returns the {@code X-Written} value for a user's request, possibly empty. Op tokens apply to
-   * all signers, since an op may admit another key.
-   */
+  /// Returns the `X-Written` value for a user's request, possibly empty. Op tokens apply to all
+  /// signers, since an op may admit another key.
   String writeTokens(Address user) {
     Stream<String> own =
         writes.list().stream()
@@ -162,11 +147,9 @@ public final class HttpTransport {
     return Stream.concat(seenOps.list().stream(), own).distinct().collect(Collectors.joining(","));
   }
 
-  /**
-   * Sends a request to a node.
-   *
-   * @param signed the values of the signature headers, null for none
-   */
+  /// Sends a request to a node.
+  ///
+  /// @param signed the values of the signature headers, null for none
   Future<JsonObject> send(
       URI node,
       String method,
@@ -185,7 +168,7 @@ public final class HttpTransport {
             }));
   }
 
-  /** Sends a request whose body, or whose response if it succeeds, is not JSON. */
+  /// Sends a request whose body, or whose response if it succeeds, is not JSON.
   Future<byte[]> transfer(
       URI node, String method, String path, Signed signed, byte @Nullable [] body) {
     Map<String, String> headers = headers(signed, null);
@@ -201,12 +184,10 @@ public final class HttpTransport {
     throw new UntrustedResponseException("it is an error without a code");
   }
 
-  /**
-   * Opens a stream of events; the response is paused.
-   *
-   * @param correctionMs what was added to the device's clock for the signed time. It lets the node
-   *     notice that its own clock is wrong
-   */
+  /// Opens a stream of events; the response is paused.
+  ///
+  /// @param correctionMs what was added to the device's clock for the signed time. It lets the node
+  ///   notice that its own clock is wrong
   Future<HttpClientResponse> open(
       URI node, String pathAndQuery, Signed signed, long correctionMs, Duration held) {
     return ifOpen(() -> openStream(node, pathAndQuery, signed, correctionMs, held));
@@ -254,7 +235,7 @@ public final class HttpTransport {
     }
   }
 
-  /** Runs a request, or returns a failed future after a close, when Vert.x would throw. */
+  /// Runs a request, or returns a failed future after a close, when Vert.x would throw.
   private <T> Future<T> ifOpen(Supplier<Future<T>> request) {
     try {
       return closed ? Future.failedFuture(new ClosedException(null)) : request.get();
@@ -263,7 +244,7 @@ public final class HttpTransport {
     }
   }
 
-  /** Completes after a delay, or when the client is closed. */
+  /// Completes after a delay, or when the client is closed.
   Future<Void> pause(long ms) {
     Promise<Void> paused = Promise.promise();
     whenClosed(paused::tryComplete, paused.future());
@@ -271,7 +252,7 @@ public final class HttpTransport {
     return paused.future();
   }
 
-  /** Runs a task when the client is closed, in any thread, unless {@code until} completes first. */
+  /// Runs a task when the client is closed, in any thread, unless `until` completes first.
   void whenClosed(Runnable task, Future<?> until) {
     closeTasks.add(task);
     until.onComplete(_ -> closeTasks.remove(task));
@@ -291,7 +272,7 @@ public final class HttpTransport {
     return http.close();
   }
 
-  /** Returns the five headers that authenticate a request. */
+  /// Returns the five headers that authenticate a request.
   public static Map<String, String> signatureHeaders(Signed signed) {
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put("X-User", signed.author().toString());
@@ -356,10 +337,8 @@ public final class HttpTransport {
     }
   }
 
-  /**
-   * Creates the exception for an error without a code, which must come from a proxy or another
-   * server.
-   */
+  /// Creates the exception for an error without a code, which must come from a proxy or another
+  /// server.
   private static ApiException foreignError(URI node, int status, String detail) {
     String hint =
         status == 404 || status == 405

@@ -11,10 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the required fields of a JSON object. Each method throws a {@link MalformedException} that
- * names the field if that is missing, null, or of another type.
- */
+/// Reads the required fields of a JSON object. Each method throws a [MalformedException] that names
+/// the field if that is missing, null, or of another type.
 public final class JsonFields {
 
   private JsonFields() {}
@@ -75,7 +73,7 @@ public final class JsonFields {
     return list(json, field, String.class);
   }
 
-  /** Reads an array whose elements all have one type. */
+  /// Reads an array whose elements all have one type.
   public static <T> List<T> list(JsonObject json, String field, Class<T> type) {
     return cast(json.getValue(field), JsonArray.class, field).stream()
         .map(element -> cast(element, type, field))

@@ -9,26 +9,26 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Connects the streaming codecs of records to the client, which holds JSON as trees. */
+/// Connects the streaming codecs of records to the client, which holds JSON as trees.
 public final class JsonTrees {
 
   private JsonTrees() {}
 
-  /** Returns the object that a codec writes for a value. */
+  /// Returns the object that a codec writes for a value.
   public static <T> JsonObject of(BiConsumer<JsonWriter, T> codec, T value) {
     JsonWriter json = new JsonWriter(1_024);
     codec.accept(json, value);
     return (JsonObject) HttpTransport.JSON.fromString(json.toString());
   }
 
-  /** Lets a codec read an object. Unknown fields are ignored, since a later node may add some. */
+  /// Lets a codec read an object. Unknown fields are ignored, since a later node may add some.
   public static FieldSource fields(JsonObject json) {
     return new Fields(json);
   }
 
   private record Fields(JsonObject json) implements FieldSource {
 
-    /** The optional fields that may also be null. */
+    /// The optional fields that may also be null.
     private static final Set<String> NULLABLE = Set.of("peer", "control", "nonce");
 
     @Override
@@ -46,7 +46,7 @@ public final class JsonTrees {
       return JsonFields.integer(json, name);
     }
 
-    /** Leaves the check of the range to the record. */
+    /// Leaves the check of the range to the record.
     @Override
     public int oneByte(String name) {
       return JsonFields.number(json, name).intValue();

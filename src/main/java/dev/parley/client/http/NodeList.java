@@ -17,13 +17,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/**
- * The failover list of a client: the configured nodes, followed by those discovered through them.
- * Thread-safe.
- */
+/// The failover list of a client: the configured nodes, followed by those discovered through them.
+/// Thread-safe.
 public final class NodeList {
 
-  /** The limit on configured nodes, and separately on discovered nodes. */
+  /// The limit on configured nodes, and separately on discovered nodes.
   public static final int MAX_NODES = 16;
 
   private final List<URI> given;
@@ -39,20 +37,18 @@ public final class NodeList {
     this.current = given.getFirst();
   }
 
-  /**
-   * Registers the callbacks that keep this list up to date.
-   *
-   * @param loaded completes when the persisted nodes are in this list; it must not fail
-   * @param onResponse runs whenever a node has served the user
-   * @param onChange runs when an event indicates that the nodes may have changed
-   */
+  /// Registers the callbacks that keep this list up to date.
+  ///
+  /// @param loaded completes when the persisted nodes are in this list; it must not fail
+  /// @param onResponse runs whenever a node has served the user
+  /// @param onChange runs when an event indicates that the nodes may have changed
   public void keepUpToDate(Future<?> loaded, Runnable onResponse, Runnable onChange) {
     this.loaded = loaded;
     this.onResponse = onResponse;
     this.onChange = onChange;
   }
 
-  /** Replaces the discovered nodes. Each is pinned to the peer id given here. */
+  /// Replaces the discovered nodes. Each is pinned to the peer id given here.
   public void learn(Map<URI, NodeId> nodes) {
     learned = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
     if (!all().contains(current)) {
@@ -60,17 +56,17 @@ public final class NodeList {
     }
   }
 
-  /** Returns the nodes configured in the client's options. */
+  /// Returns the nodes configured in the client's options.
   public List<URI> given() {
     return given;
   }
 
-  /** The node that gets the next request. */
+  /// The node that gets the next request.
   public URI current() {
     return current;
   }
 
-  /** Whether the client has failed over from the configured nodes to a discovered one. */
+  /// Whether the client has failed over from the configured nodes to a discovered one.
   public boolean isAtLearnedNode() {
     return !given.contains(current);
   }
@@ -88,14 +84,14 @@ public final class NodeList {
     return all.get((all.indexOf(node) + 1) % all.size());
   }
 
-  /** Makes the node after a failed one the current node, and returns it. */
+  /// Makes the node after a failed one the current node, and returns it.
   public URI leave(URI failed) {
     URI next = after(failed);
     current = next;
     return next;
   }
 
-  /** Returns to a configured node for the next round, after all nodes have failed. */
+  /// Returns to a configured node for the next round, after all nodes have failed.
   void returnToGiven() {
     if (isAtLearnedNode()) {
       current = given.getFirst();
@@ -106,11 +102,9 @@ public final class NodeList {
     return loaded;
   }
 
-  /**
-   * Triggers a refresh if events indicate that the network's nodes may have changed.
-   *
-   * @param isResumed whether the stream began at a cursor, and so has missed no change
-   */
+  /// Triggers a refresh if events indicate that the network's nodes may have changed.
+  ///
+  /// @param isResumed whether the stream began at a cursor, and so has missed no change
   public void saw(List<LiveEvent> events, boolean isResumed) {
     if (events.stream().anyMatch(event -> mayChangeNodes(event, isResumed))) {
       onChange.run();
@@ -135,24 +129,19 @@ public final class NodeList {
     onResponse.run();
   }
 
-  /**
-   * Records from a {@code GET /node} response whether the node has siblings, and returns the
-   * response.
-   */
+  /// Records from a `GET /node` response whether the node has siblings, and returns the response.
   JsonObject described(URI node, JsonObject status) {
     hasSiblings.put(node, Boolean.TRUE.equals(status.getValue("has_siblings")));
     return status;
   }
 
-  /** Whether a node may have siblings. True until it has reported that it has none. */
+  /// Whether a node may have siblings. True until it has reported that it has none.
   public boolean mayHaveSiblings(URI node) {
     return hasSiblings.getOrDefault(node, true);
   }
 
-  /**
-   * Throws if a discovered URL responds with an unexpected peer id. A load balancer may pick a
-   * sibling, but the client still signs for the discovered node.
-   */
+  /// Throws if a discovered URL responds with an unexpected peer id. A load balancer may pick a
+  /// sibling, but the client still signs for the discovered node.
   NodeInfo checked(URI node, NodeInfo info) {
     NodeId expected = given.contains(node) ? null : learned.get(node);
     if (expected == null || expected.equals(info.peerId())) {

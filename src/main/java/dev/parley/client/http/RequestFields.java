@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Base64;
 import java.util.Map;
 
-/** Encodes the fields of requests that are not records. */
+/// Encodes the fields of requests that are not records.
 public final class RequestFields {
 
   private RequestFields() {}
@@ -18,7 +18,7 @@ public final class RequestFields {
     return Base64.getEncoder().encodeToString(bytes.view());
   }
 
-  /** Encodes the versions of cached identities for a conditional request. */
+  /// Encodes the versions of cached identities for a conditional request.
   public static JsonArray versions(Map<Address, Identity.Version> versions) {
     JsonArray json = new JsonArray();
     versions.forEach((user, version) ->
@@ -30,7 +30,7 @@ public final class RequestFields {
     return json;
   }
 
-  /** Adds the conditions of a message to the body of its request. */
+  /// Adds the conditions of a message to the body of its request.
   public static void putConditions(JsonObject body, SendConditions conditions) {
     JsonObject json = new JsonObject();
     if (conditions.opsCursor() != null) {

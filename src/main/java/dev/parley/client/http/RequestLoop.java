@@ -10,37 +10,33 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
-/**
- * Sends one request until it succeeds or no immediate remedy is left. After a failure, the loop
- * corrects the request, repeats it at the same URL, or fails over to the next node, in this order.
- * It never waits: {@link Retries} adds the backoff around it.
- *
- * <p>Attempts run one after the other, so the state needs no lock.
- */
+/// Sends one request until it succeeds or no immediate remedy is left. After a failure, the loop
+/// corrects the request, repeats it at the same URL, or fails over to the next node, in this order.
+/// It never waits: [Retries] adds the backoff around it.
+///
+/// Attempts run one after the other, so the state needs no lock.
 final class RequestLoop<T> {
 
-  /** The maximum number of attempts at one URL, not counting the corrected ones. */
+  /// The maximum number of attempts at one URL, not counting the corrected ones.
   static final int IMMEDIATE_ATTEMPTS = 3;
 
-  /**
-   * A request that can be sent to any node.
-   *
-   * @param prepare runs once per node, before the first attempt; only a failover follows its
-   *     failure
-   * @param send makes one attempt
-   * @param tryCorrect removes the cause of a node's refusal, and returns whether it could
-   */
+  /// A request that can be sent to any node.
+  ///
+  /// @param prepare runs once per node, before the first attempt; only a failover follows its
+  ///   failure
+  /// @param send makes one attempt
+  /// @param tryCorrect removes the cause of a node's refusal, and returns whether it could
   record Request<T>(
       Function<URI, Future<?>> prepare,
       Function<URI, Future<T>> send,
       BiPredicate<URI, ApiException> tryCorrect) {
 
-    /** Returns a request that needs no preparation and cannot be corrected. */
+    /// Returns a request that needs no preparation and cannot be corrected.
     static <T> Request<T> of(Function<URI, Future<T>> send) {
       return new Request<>(_ -> Future.succeededFuture(), send, (_, _) -> false);
     }
 
-    /** Appends a step to each attempt, so that the step's failure can cause a failover too. */
+    /// Appends a step to each attempt, so that the step's failure can cause a failover too.
     <U> Request<U> compose(BiFunction<URI, T, Future<U>> step) {
       return new Request<>(
           prepare, node -> send.apply(node).compose(value -> step.apply(node, value)), tryCorrect);
@@ -54,10 +50,10 @@ final class RequestLoop<T> {
   private URI node;
   private int nodesTried = 1;
 
-  /** The number of the current attempt at the node; 0 until the request is prepared for it. */
+  /// The number of the current attempt at the node; 0 until the request is prepared for it.
   private int attempt;
 
-  /** Whether the current attempt has used its one correction. */
+  /// Whether the current attempt has used its one correction.
   private boolean isCorrected;
 
   @LateInit private Future<T> response;
@@ -69,12 +65,12 @@ final class RequestLoop<T> {
     this.mayFailOver = mayFailOver;
   }
 
-  /** Tries the nodes in turn, beginning with the current one. */
+  /// Tries the nodes in turn, beginning with the current one.
   static <T> Future<T> atAnyNode(NodeList nodes, Request<T> request) {
     return new RequestLoop<>(nodes, nodes.current(), request, true).run();
   }
 
-  /** Tries one node, without failover. */
+  /// Tries one node, without failover.
   static <T> Future<T> atNode(NodeList nodes, URI node, Request<T> request) {
     return new RequestLoop<>(nodes, node, request, false).run();
   }
@@ -101,7 +97,7 @@ final class RequestLoop<T> {
         });
   }
 
-  /** Sets up the next attempt, or fails with the given failure if there is none. */
+  /// Sets up the next attempt, or fails with the given failure if there is none.
   private Future<Void> prepareRetry(Throwable failure) {
     boolean wasSent = attempt > 0;
     if (wasSent && !isCorrected && failure instanceof ApiException refusal) {
@@ -121,11 +117,9 @@ final class RequestLoop<T> {
     return Future.failedFuture(failure);
   }
 
-  /**
-   * Whether the connection was lost, since a node may close an idle one at any time, or the URL may
-   * be a load balancer with other nodes behind it. A timeout does not qualify, since it has used up
-   * the time.
-   */
+  /// Whether the connection was lost, since a node may close an idle one at any time, or the URL
+  /// may be a load balancer with other nodes behind it. A timeout does not qualify, since it has
+  /// used up the time.
   private boolean maySucceedAtSameUrl(Throwable failure) {
     return switch (failure) {
       case ApiException refusal ->

@@ -47,14 +47,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the node's responses. */
+/// Parses the node's responses.
 public final class ResponseReader {
 
   private static final Pattern OPS_CURSOR = Pattern.compile("(?:[0-9a-fA-F]{32}){1,16}");
 
   private ResponseReader() {}
 
-  /** Applies a parser, and turns its failures into {@link UntrustedResponseException}. */
+  /// Applies a parser, and turns its failures into [UntrustedResponseException].
   public static <T> T read(JsonObject json, Function<JsonObject, T> parser) {
     try {
       return parser.apply(json);
@@ -94,7 +94,7 @@ public final class ResponseReader {
     return new MessagePageImpl(messages, rejected, json.getString("next"), read(json, "peer_read"));
   }
 
-  /** Parses and verifies a message that must belong to a certain chat. */
+  /// Parses and verifies a message that must belong to a certain chat.
   public static Message message(JsonObject json, Hash chat, boolean isDialog) {
     Message message = VerifiedRecords.message(json);
     // Checks the kind too, since anybody can sign a group message with the id of a dialog.
@@ -185,11 +185,9 @@ public final class ResponseReader {
     return identities;
   }
 
-  /**
-   * Parses the response to a write.
-   *
-   * @param id the field with the record's id
-   */
+  /// Parses the response to a write.
+  ///
+  /// @param id the field with the record's id
   public static Receipt receipt(JsonObject json, @Nullable String id, SignedRecord sent) {
     if (id != null && !JsonFields.hash(json, id).equals(sent.key())) {
       throw new MalformedException(id, "is not what was sent");
@@ -202,7 +200,7 @@ public final class ResponseReader {
         JsonFields.text(json, "status"));
   }
 
-  /** Parses the response to a batch of ops; the receipt is that of the first. */
+  /// Parses the response to a batch of ops; the receipt is that of the first.
   public static Receipt opReceipt(JsonObject json, List<MemberOp> sent) {
     List<JsonObject> results = objects(json, "results");
     if (results.size() != sent.size()) {
@@ -212,10 +210,7 @@ public final class ResponseReader {
     return receipt(results.getFirst(), "op_id", sent.getFirst());
   }
 
-  /**
-   * Returns the sent ops with their HLC timestamps, from a response that {@link #opReceipt} has
-   * checked.
-   */
+  /// Returns the sent ops with their HLC timestamps, from a response that [#opReceipt] has checked.
   public static List<MemberOp> stamped(JsonObject json, List<MemberOp> sent) {
     List<JsonObject> results = objects(json, "results");
     return IntStream.range(0, sent.size())
@@ -224,10 +219,8 @@ public final class ResponseReader {
         .toList();
   }
 
-  /**
-   * Repairs a missing or invalid HLC timestamp from the node, so that the device does not drop the
-   * user's own op.
-   */
+  /// Repairs a missing or invalid HLC timestamp from the node, so that the device does not drop the
+  /// user's own op.
   private static MemberOp withValidHlc(MemberOp op) {
     long ts = op.signed().originTs();
     return Math.abs(Hlc.physicalMs(op.hlc()) - ts) <= Limits.MAX_HLC_DISTANCE_MS
@@ -235,7 +228,7 @@ public final class ResponseReader {
         : op.withHlc(Hlc.of(ts, 0));
   }
 
-  /** Throws an {@link ApiException} for the first op of a batch that the node rejected. */
+  /// Throws an [ApiException] for the first op of a batch that the node rejected.
   public static void requireAccepted(JsonObject json) {
     for (JsonObject result : objects(json, "results")) {
       if (result.getString("status", "").equals("rejected")) {
@@ -247,12 +240,12 @@ public final class ResponseReader {
     }
   }
 
-  /** Parses from a rejection the joins and links that an op must also reference. */
+  /// Parses from a rejection the joins and links that an op must also reference.
   public static List<Hash> unseen(JsonObject problem) {
     return problem.getValue("unseen") == null ? List.of() : JsonFields.hashes(problem, "unseen");
   }
 
-  /** A page of verified ops. A single invalid op makes the whole response untrusted. */
+  /// A page of verified ops. A single invalid op makes the whole response untrusted.
   public record OpPage(List<MemberOp> ops, List<Hash> heads, String cursor, boolean hasMore) {}
 
   public static OpPage ops(JsonObject json, Hash chat) {
@@ -263,7 +256,7 @@ public final class ResponseReader {
         json.getString("next") != null);
   }
 
-  /** The verified ops of a list that has neither heads nor a cursor. */
+  /// The verified ops of a list that has neither heads nor a cursor.
   public static List<MemberOp> plainOps(JsonObject json, Hash chat) {
     return objects(json, "ops").stream().map(op -> VerifiedRecords.op(op, chat)).toList();
   }
@@ -278,7 +271,7 @@ public final class ResponseReader {
     return cursor;
   }
 
-  /** The reason for an op that failed while others of its request succeeded. */
+  /// The reason for an op that failed while others of its request succeeded.
   private static String reason(String code) {
     return switch (code) {
       case "group_busy" -> "a part of the change is not applied yet: check the group in a moment";
@@ -288,7 +281,7 @@ public final class ResponseReader {
     };
   }
 
-  /** The HTTP status for an error code: a response with several results has one status for all. */
+  /// The HTTP status for an error code: a response with several results has one status for all.
   private static int status(String code) {
     return switch (code) {
       case "bad_signature", "stale_timestamp", "unsupported_sig_version" -> 401;

@@ -25,7 +25,7 @@ import dev.parley.protocol.records.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The records that implement the client's stable result types. */
+/// The records that implement the client's stable result types.
 public final class Results {
 
   private Results() {}

@@ -13,16 +13,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Retries one request with backoff; see {@link ClientOptions#withRetry}. */
+/// Retries one request with backoff; see [ClientOptions#withRetry].
 public final class Retries {
 
-  /**
-   * How often a read may fail while the node serves other requests. Another user may have made it
-   * too expensive, for example with a huge group, and must not be able to hold up a client forever.
-   */
+  /// How often a read may fail while the node serves other requests. Another user may have made it
+  /// too expensive, for example with a huge group, and must not be able to hold up a client
+  /// forever.
   public static final int MAX_FAILURES = 5;
 
-  /** Attached to the failure of a read that has reached {@link #MAX_FAILURES}. */
+  /// Attached to the failure of a read that has reached [#MAX_FAILURES].
   private static final class GivenUp extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -48,7 +47,7 @@ public final class Retries {
     this.limit = limit;
   }
 
-  /** Whether the same request may succeed later, because the node is unreachable or overloaded. */
+  /// Whether the same request may succeed later, because the node is unreachable or overloaded.
   public static boolean isTemporary(@Nullable Throwable failure) {
     if (failure instanceof ApiException refusal && !refusal.isDailyLimit()) {
       int status = refusal.status();
@@ -63,9 +62,7 @@ public final class Retries {
         : failure instanceof UnreachableException;
   }
 
-  /**
-   * Whether the read has already failed {@link #MAX_FAILURES} times, so callers need not repeat it.
-   */
+  /// Whether the read has already failed [#MAX_FAILURES] times, so callers need not repeat it.
   public static boolean wasGivenUp(Throwable failure) {
     return Stream.of(failure.getSuppressed()).anyMatch(GivenUp.class::isInstance);
   }
@@ -92,10 +89,8 @@ public final class Retries {
         : requests.isServed().map(served -> served && ++failures == MAX_FAILURES);
   }
 
-  /**
-   * @param isExpired whether the record has become too old during the retries, and it is safe to
-   *     sign it again
-   */
+  /// @param isExpired whether the record has become too old during the retries, and it is safe to
+  ///   sign it again
   <T> Future<T> write(Supplier<Future<T>> request, BooleanSupplier isExpired) {
     return request
         .get()

@@ -34,31 +34,25 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The signing step of the send path: signs one user's requests with a {@link RequestSigner}, and
- * sends them through the {@link HttpTransport}, with clock skew correction. {@link RequestLoop}
- * does the immediate retries and the failover, and {@link Retries} the backoff.
- *
- * <p>A signature is bound to a node, so a failover signs again. A record keeps its signed time and
- * therefore its id, which makes retries idempotent. Thread-safe; signing and parsing run off the
- * event loop.
- */
+/// The signing step of the send path: signs one user's requests with a [RequestSigner], and sends
+/// them through the [HttpTransport], with clock skew correction. [RequestLoop] does the immediate
+/// retries and the failover, and [Retries] the backoff.
+///
+/// A signature is bound to a node, so a failover signs again. A record keeps its signed time and
+/// therefore its id, which makes retries idempotent. Thread-safe; signing and parsing run off the
+/// event loop.
 public final class SignedRequests {
 
   private static final byte[] NO_BODY = new byte[0];
 
-  /**
-   * The throttle for typing indicators. It exceeds the nodes' minimum interval, since signing
-   * happens shortly after the call.
-   */
+  /// The throttle for typing indicators. It exceeds the nodes' minimum interval, since signing
+  /// happens shortly after the call.
   private static final long SIGNAL_INTERVAL_MS = Signal.INTERVAL_MS + 1_000;
 
-  /** The largest skew at which nodes accept the device's own time, with a margin for transit. */
+  /// The largest skew at which nodes accept the device's own time, with a margin for transit.
   private static final Duration MAX_AGREEING_SKEW = Duration.ofSeconds(20);
 
-  /**
-   * How far a message is postdated to supersede another. Nodes reject a time much further ahead.
-   */
+  /// How far a message is postdated to supersede another. Nodes reject a time much further ahead.
   private static final long MAX_POSTDATING_MS = 25_000;
 
   private record Outgoing(Signed signed, byte @Nullable [] body) {}
@@ -71,7 +65,7 @@ public final class SignedRequests {
   private final AtomicLong lastTs = new AtomicLong();
   private final AtomicLong lastSignalMs = new AtomicLong();
 
-  /** The offset that is added to this machine's clock, for each node that has refused its time. */
+  /// The offset that is added to this machine's clock, for each node that has refused its time.
   private final Map<URI, Duration> corrections;
 
   public SignedRequests(Function<NodeList, HttpTransport.Http> http, ClientOptions options) {
@@ -93,10 +87,8 @@ public final class SignedRequests {
     this.corrections = shared.corrections;
   }
 
-  /**
-   * Returns an instance on the same connections that signs with another key, such as an invite
-   * link's. Both instances share the clock correction.
-   */
+  /// Returns an instance on the same connections that signs with another key, such as an invite
+  /// link's. Both instances share the clock correction.
   public SignedRequests signedBy(SigningKey other) {
     return new SignedRequests(this, other);
   }
@@ -113,22 +105,20 @@ public final class SignedRequests {
     return nodes;
   }
 
-  /** Returns the read-your-writes tokens of the user's latest writes; empty for none. */
+  /// Returns the read-your-writes tokens of the user's latest writes; empty for none.
   public String writeTokens() {
     return transport.writeTokens(address());
   }
 
-  /**
-   * Restores the tokens that {@link #writeTokens} returned in an earlier process, unless they have
-   * expired.
-   */
+  /// Restores the tokens that [#writeTokens] returned in an earlier process, unless they have
+  /// expired.
   public void restoreWriteTokens(String tokens, long savedMs) {
     if (Math.abs(nowMs() - savedMs) <= HttpTransport.WRITE_LIFETIME_MS) {
       transport.addWriteTokens(address(), tokens);
     }
   }
 
-  /** Makes later requests wait until their node has an op that was seen as an event. */
+  /// Makes later requests wait until their node has an op that was seen as an event.
   public void addSeenOp(Hash op) {
     transport.addSeenOp(op);
   }
@@ -141,7 +131,7 @@ public final class SignedRequests {
     return read(statusRequest());
   }
 
-  /** Sends {@code GET /node} to one node, without backoff or failover. */
+  /// Sends `GET /node` to one node, without backoff or failover.
   public Future<JsonObject> status(URI node) {
     return atNode(node, statusRequest());
   }
@@ -151,7 +141,7 @@ public final class SignedRequests {
         transport.send(node, "GET", "/node", null, null).map(json -> nodes.described(node, json)));
   }
 
-  /** Returns a node's description, which is fetched once and then cached. */
+  /// Returns a node's description, which is fetched once and then cached.
   private Future<NodeInfo> describe(URI node) {
     NodeInfo cached = descriptions.get(node);
     if (cached != null) {
@@ -165,17 +155,17 @@ public final class SignedRequests {
         });
   }
 
-  /** Returns a request for local work that needs only the description of a node. */
+  /// Returns a request for local work that needs only the description of a node.
   private <T> Request<T> withNodeInfo(Function<NodeInfo, Future<T>> work) {
     return new Request<>(this::describe, node -> describe(node).compose(work), (_, _) -> false);
   }
 
-  /** Sends a GET. All parsers run on a worker thread. */
+  /// Sends a GET. All parsers run on a worker thread.
   public <T> Future<T> get(String path, Function<JsonObject, T> parser) {
     return read(getRequest(path, parser));
   }
 
-  /** Probes with a cheap signed read, without backoff, whether a node currently serves the user. */
+  /// Probes with a cheap signed read, without backoff, whether a node currently serves the user.
   public Future<Boolean> isServed() {
     return atAnyNode(getRequest("/identity/" + address(), _ -> true))
         .otherwise(failure -> failure instanceof ApiException && !Retries.isTemporary(failure));
@@ -187,7 +177,7 @@ public final class SignedRequests {
     return request(new Attempts(), "GET", path, signing, parser);
   }
 
-  /** Sends a POST without records of the user, which is safe to repeat. */
+  /// Sends a POST without records of the user, which is safe to repeat.
   public <T> Future<T> query(String path, JsonObject body, Function<JsonObject, T> parser) {
     byte[] bytes = utf8(body);
     Function<RequestSigner, Outgoing> signing =
@@ -195,12 +185,10 @@ public final class SignedRequests {
     return read(request(new Attempts(), "POST", path, signing, parser));
   }
 
-  /**
-   * Downloads a file's piece list or one piece, with failover but no backoff.
-   *
-   * @param isRight verifies the bytes on a worker thread; a mismatch is treated as a fault of the
-   *     node
-   */
+  /// Downloads a file's piece list or one piece, with failover but no backoff.
+  ///
+  /// @param isRight verifies the bytes on a worker thread; a mismatch is treated as a fault of the
+  ///   node
   public Future<byte[]> getBytes(String path, Predicate<byte[]> isRight) {
     return atAnyNode(
         transfer("GET", path, null)
@@ -214,7 +202,7 @@ public final class SignedRequests {
     return bytes;
   }
 
-  /** Uploads a file's piece list or one piece to the current node, without failover. */
+  /// Uploads a file's piece list or one piece to the current node, without failover.
   public Future<Void> putBytes(String path, byte[] body) {
     return atNode(nodes.current(), transfer("PUT", path, body)).mapEmpty();
   }
@@ -225,7 +213,7 @@ public final class SignedRequests {
             .compose(signed -> transport.transfer(node, method, path, signed, body)));
   }
 
-  /** Sends a typing indicator to the current node, without failover. Calls are throttled. */
+  /// Sends a typing indicator to the current node, without failover. Calls are throttled.
   public Future<Void> signal(String path, Function<Signed, Signal> content) {
     long now = nowMs();
     long last = lastSignalMs.get();
@@ -238,11 +226,9 @@ public final class SignedRequests {
     return atNode(nodes.current(), request).mapEmpty();
   }
 
-  /**
-   * Opens a stream of events at one of the nodes.
-   *
-   * @param held how long a proxy may hold the response back, in addition to the usual timeout
-   */
+  /// Opens a stream of events at one of the nodes.
+  ///
+  /// @param held how long a proxy may hold the response back, in addition to the usual timeout
   public Future<HttpClientResponse> open(URI node, String path, Duration held) {
     return atNode(node, signed((_, author) -> open(node, author, path, held)));
   }
@@ -255,12 +241,10 @@ public final class SignedRequests {
         .compose(signed -> transport.open(node, path, signed, correctionMs, held));
   }
 
-  /**
-   * Signs a record and sends it. The headers of the request have the signature of the record.
-   *
-   * @param content makes the record from its author, time and signature
-   * @param parser gets the response, and the record as it was sent
-   */
+  /// Signs a record and sends it. The headers of the request have the signature of the record.
+  ///
+  /// @param content makes the record from its author, time and signature
+  /// @param parser gets the response, and the record as it was sent
   public <R extends SignedRecord, T> Future<T> write(
       String method,
       String path,
@@ -270,11 +254,9 @@ public final class SignedRequests {
     return write(method, path, 0, content, body, parser);
   }
 
-  /**
-   * Signs and sends a record that supersedes another.
-   *
-   * @param replacedTs the signed time of that record; the new one is signed later
-   */
+  /// Signs and sends a record that supersedes another.
+  ///
+  /// @param replacedTs the signed time of that record; the new one is signed later
   public <R extends SignedRecord, T> Future<T> write(
       String method,
       String path,
@@ -285,10 +267,8 @@ public final class SignedRequests {
     return write(method, path, () -> tsAfter(replacedTs), content, _ -> {}, body, parser);
   }
 
-  /**
-   * Signs and sends a record with a custom source of the signed time, and reports each signed
-   * attempt.
-   */
+  /// Signs and sends a record with a custom source of the signed time, and reports each signed
+  /// attempt.
   public <R extends SignedRecord, T> Future<T> write(
       String method,
       String path,
@@ -328,12 +308,12 @@ public final class SignedRequests {
                 failure));
   }
 
-  /** Signs a record that {@link #post} will send, with a time that no other record has. */
+  /// Signs a record that [#post] will send, with a time that no other record has.
   public <R extends SignedRecord> Future<R> sign(Function<Signed, R> content) {
     return sign(this::nextTs, content);
   }
 
-  /** Signs a record with the device's own time; see {@link #requireOwnTime}. */
+  /// Signs a record with the device's own time; see [#requireOwnTime].
   public <R extends SignedRecord> Future<R> signWithOwnTime(Function<Signed, R> content) {
     return requireOwnTime().compose(_ -> sign(options.clock()::millis, content));
   }
@@ -343,12 +323,10 @@ public final class SignedRequests {
         withNodeInfo(info -> compute(() -> author(info).record(time.getAsLong(), content))));
   }
 
-  /**
-   * Sends signed records in the body of a POST, which is signed as a request.
-   *
-   * @param first the id of the first record
-   * @param body makes the body for the node that the author signs for
-   */
+  /// Sends signed records in the body of a POST, which is signed as a request.
+  ///
+  /// @param first the id of the first record
+  /// @param body makes the body for the node that the author signs for
   public <T> Future<T> post(
       String path,
       Hash first,
@@ -396,7 +374,7 @@ public final class SignedRequests {
     return RequestLoop.atNode(nodes, node, request);
   }
 
-  /** Returns a request that is signed anew for each attempt. */
+  /// Returns a request that is signed anew for each attempt.
   private <T> Request<T> signed(BiFunction<URI, RequestSigner, Future<T>> signAndSend) {
     Function<URI, Future<T>> send =
         node ->
@@ -416,11 +394,9 @@ public final class SignedRequests {
     return describe(node).compose(_ -> loaded);
   }
 
-  /**
-   * Discards a node's cached peer id, or adopts its clock, if the refusal calls for that.
-   *
-   * @return whether a new signature may now be accepted
-   */
+  /// Discards a node's cached peer id, or adopts its clock, if the refusal calls for that.
+  ///
+  /// @return whether a new signature may now be accepted
   private boolean tryCorrect(URI node, ApiException refusal) {
     if (refusal.code().equals("wrong_node")) {
       descriptions.remove(node);
@@ -438,7 +414,7 @@ public final class SignedRequests {
     return new RequestSigner(key, options.signatureVersion(), node.peerId());
   }
 
-  /** Runs signing and verifying on a worker thread, as they would block the event loop. */
+  /// Runs signing and verifying on a worker thread, as they would block the event loop.
   public <T> Future<T> compute(Callable<T> work) {
     return transport.compute(work);
   }
@@ -447,7 +423,7 @@ public final class SignedRequests {
     return "?limit=" + limit + (after == null ? "" : "&after=" + after);
   }
 
-  /** Completes after a delay, or when the client is closed. */
+  /// Completes after a delay, or when the client is closed.
   public Future<Void> pause(long ms) {
     return ms == 0 ? Future.succeededFuture() : transport.pause(ms);
   }
@@ -464,7 +440,7 @@ public final class SignedRequests {
     return HttpTransport.JSON.toString(body).getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Returns the corrected time, for all that is signed or compared with a signed time. */
+  /// Returns the corrected time, for all that is signed or compared with a signed time.
   public long nowMs() {
     return nowMsAt(nodes.current());
   }
@@ -473,10 +449,8 @@ public final class SignedRequests {
     return options.clock().millis() + corrections.getOrDefault(node, Duration.ZERO).toMillis();
   }
 
-  /**
-   * Fails unless the node accepts the device's own time. A node must not date a record that ends a
-   * role, or erases what came before it.
-   */
+  /// Fails unless the node accepts the device's own time. A node must not date a record that ends a
+  /// role, or erases what came before it.
   public Future<Void> requireOwnTime() {
     // Asks again before it refuses, since a clock may have been set meanwhile.
     Future<?> compared = clocksAgree() ? Future.succeededFuture() : status(nodes.current());
@@ -493,51 +467,47 @@ public final class SignedRequests {
     return new ApiException(401, "stale_timestamp", "this needs a correct clock", List.of(), skew);
   }
 
-  /** Returns the earlier of the device's own time and {@link #nowMs}, which follows the node. */
+  /// Returns the earlier of the device's own time and [#nowMs], which follows the node.
   public long earliestNowMs() {
     return Math.min(options.clock().millis(), nowMs());
   }
 
-  /** Returns the time by which messages are erased. See {@link ConfirmedClock}. */
+  /// Returns the time by which messages are erased. See [ConfirmedClock].
   public long confirmedNowMs() {
     return transport.confirmedClock().nowMs();
   }
 
-  /** Asks the current node for its time, without retries, unless it has just responded. */
+  /// Asks the current node for its time, without retries, unless it has just responded.
   public Future<Void> confirmTime() {
     return transport.confirmedClock().isStale()
         ? transport.send(nodes.current(), "GET", "/node", null, null).mapEmpty()
         : Future.succeededFuture();
   }
 
-  /** Returns how far a time is ahead of the node's clock, which may differ from the device's. */
+  /// Returns how far a time is ahead of the node's clock, which may differ from the device's.
   public Future<Long> aheadOfNodeMs(long timeMs) {
     return confirmTime()
         .otherwiseEmpty()
         .map(_ -> transport.confirmedClock().aheadOfNodeMs(timeMs));
   }
 
-  /** Whether an HLC timestamp is not in the future, allowing for clock drift. */
+  /// Whether an HLC timestamp is not in the future, allowing for clock drift.
   public boolean isDue(long hlc) {
     return Hlc.physicalMs(hlc) <= nowMs() + Limits.MAX_DRIFT_MS;
   }
 
-  /**
-   * Returns a signed time later than that of a replaced record, even one from a clock that was
-   * ahead. A time further ahead than nodes accept is ignored, since any record supersedes it.
-   */
+  /// Returns a signed time later than that of a replaced record, even one from a clock that was
+  /// ahead. A time further ahead than nodes accept is ignored, since any record supersedes it.
   private long tsAfter(long replacedTs) {
     long ts = nextTs();
     boolean isFromWrongClock = replacedTs > ts + Limits.MAX_HLC_DISTANCE_MS + Limits.MAX_DRIFT_MS;
     return isFromWrongClock ? ts : Math.max(ts, replacedTs + 1);
   }
 
-  /**
-   * Like {@link #tsAfter}, for a message. Readers keep the one with the later time, however far
-   * that is ahead.
-   *
-   * @throws RefusedException if a node would reject a later time
-   */
+  /// Like [#tsAfter], for a message. Readers keep the one with the later time, however far that is
+  /// ahead.
+  ///
+  /// @throws RefusedException if a node would reject a later time
   public long messageTsAfter(long replacedTs) {
     long aheadMs = replacedTs - nowMs();
     if (aheadMs > MAX_POSTDATING_MS) {
@@ -550,10 +520,8 @@ public final class SignedRequests {
     return tsAfter(replacedTs);
   }
 
-  /**
-   * Returns unique times, since two messages with the same text and time would have the same id. A
-   * last time far in the future dates from before a clock correction, and is ignored.
-   */
+  /// Returns unique times, since two messages with the same text and time would have the same id. A
+  /// last time far in the future dates from before a clock correction, and is ignored.
   public long nextTs() {
     return lastTs.updateAndGet(last -> {
       long now = nowMs();

@@ -15,10 +15,8 @@ import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.signal.Signal;
 import io.vertx.core.json.JsonObject;
 
-/**
- * Reads the records that a node lists, and verifies them. Each method throws a {@link
- * MalformedException} if its record is invalid, or not signed by its author.
- */
+/// Reads the records that a node lists, and verifies them. Each method throws a
+/// [MalformedException] if its record is invalid, or not signed by its author.
 public final class VerifiedRecords {
 
   private static final Signatures SIGNATURES = new Signatures(Secp256k1.load());

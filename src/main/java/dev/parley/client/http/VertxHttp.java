@@ -36,13 +36,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests concurrently with the Vert.x HTTP client. */
+/// Sends requests concurrently with the Vert.x HTTP client.
 public final class VertxHttp implements HttpTransport.Http {
 
-  /**
-   * Each connection carries one request at a time. So many are needed for a user's default rate
-   * limit, 200 requests a second, at a round trip of 150 ms. They are opened on demand.
-   */
+  /// Each connection carries one request at a time. So many are needed for a user's default rate
+  /// limit, 200 requests a second, at a round trip of 150 ms. They are opened on demand.
   private static final int MAX_CONNECTIONS = 32;
 
   private static final int MAX_WAITING = 4_096;
@@ -51,7 +49,7 @@ public final class VertxHttp implements HttpTransport.Http {
   private final Vertx vertx;
   private final HttpClient http;
 
-  /** A separate client for event streams and files, so that messages don't wait for them. */
+  /// A separate client for event streams and files, so that messages don't wait for them.
   private final HttpClient streams;
 
   private final ClientOptions options;
@@ -92,7 +90,7 @@ public final class VertxHttp implements HttpTransport.Http {
                 .compose(answer -> collect(answer, HttpTransport.MAX_RESPONSE_BYTES)));
   }
 
-  /** A transfer is exempt from hang detection, since it may legitimately be slow. */
+  /// A transfer is exempt from hang detection, since it may legitimately be slow.
   @Override
   public Future<Response> transfer(
       URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body) {
@@ -107,7 +105,7 @@ public final class VertxHttp implements HttpTransport.Http {
         request -> send(request, headers, body).compose(answer -> collectPiece(answer, idleMs)));
   }
 
-  /** Resets a request that times out, so that it does not compete with its retry. */
+  /// Resets a request that times out, so that it does not compete with its retry.
   private static Future<Response> exchange(
       Future<HttpClientRequest> connected,
       long timeoutMs,
@@ -118,7 +116,7 @@ public final class VertxHttp implements HttpTransport.Http {
         .onFailure(_ -> connected.onSuccess(HttpClientRequest::reset));
   }
 
-  /** Fails when the bytes stop coming. The idle timeout of Vert.x ends with the headers. */
+  /// Fails when the bytes stop coming. The idle timeout of Vert.x ends with the headers.
   private Future<Response> collectPiece(HttpClientResponse response, long idleMs) {
     AtomicBoolean hasAdvanced = new AtomicBoolean();
     long timer =
@@ -156,10 +154,8 @@ public final class VertxHttp implements HttpTransport.Http {
         .setURI(BaseUrl.prefix(node) + path);
   }
 
-  /**
-   * Returns the client's own future, which continues on the connection's event loop. On another
-   * thread, a response could end before its handlers are set.
-   */
+  /// Returns the client's own future, which continues on the connection's event loop. On another
+  /// thread, a response could end before its handlers are set.
   private Future<HttpClientRequest> request(HttpClient client, URI node, RequestOptions target) {
     try {
       HttpsProxy.forUrl(node).map(VertxHttp::options).ifPresent(target::setProxyOptions);
@@ -169,10 +165,8 @@ public final class VertxHttp implements HttpTransport.Http {
     return client.request(target).recover(failure -> reroute(client, target, failure));
   }
 
-  /**
-   * Connects to another address of the node if this machine has no route to the first. A missing
-   * route fails at once, so only the machines that need this lookup wait for it.
-   */
+  /// Connects to another address of the node if this machine has no route to the first. A missing
+  /// route fails at once, so only the machines that need this lookup wait for it.
   private Future<HttpClientRequest> reroute(
       HttpClient client, RequestOptions target, Throwable failure) {
     // A refusal and a timeout are ConnectExceptions: there was a route.
@@ -243,11 +237,9 @@ public final class VertxHttp implements HttpTransport.Http {
     return HttpClients.close(http).eventually(() -> HttpClients.close(streams));
   }
 
-  /**
-   * A failure detector that distinguishes a hanging node from a slow request. When a response is
-   * late, it probes the node. If the probe times out too, it aborts all requests and streams there,
-   * so that they fail over. Thread-safe.
-   */
+  /// A failure detector that distinguishes a hanging node from a slow request. When a response is
+  /// late, it probes the node. If the probe times out too, it aborts all requests and streams
+  /// there, so that they fail over. Thread-safe.
   private static final class HangWatch {
 
     private final Vertx vertx;
@@ -258,9 +250,7 @@ public final class VertxHttp implements HttpTransport.Http {
     private final Set<URI> probed = ConcurrentHashMap.newKeySet();
     private volatile long quietUntilNanos = System.nanoTime();
 
-    /**
-     * @param timeout see {@link Timeouts#unresponsive}
-     */
+    /// @param timeout see [Timeouts#unresponsive]
     HangWatch(Vertx vertx, NodeList nodes, Duration timeout, Function<URI, Future<?>> probe) {
       this.vertx = vertx;
       this.nodes = nodes;
@@ -268,7 +258,7 @@ public final class VertxHttp implements HttpTransport.Http {
       this.probe = probe;
     }
 
-    /** Watches a request until its response has ended. Call it on the request's event loop. */
+    /// Watches a request until its response has ended. Call it on the request's event loop.
     HttpClientRequest watch(URI node, HttpClientRequest request) {
       open.put(request, node);
       request.response().compose(HttpClientResponse::end).onComplete(_ -> open.remove(request));

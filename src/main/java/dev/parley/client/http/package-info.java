@@ -1,4 +1,4 @@
-/** The HTTP layer of the client: request signing, retries, failover and response parsing. */
+/// The HTTP layer of the client: request signing, retries, failover and response parsing.
 @NullMarked
 package dev.parley.client.http;
 

@@ -3,11 +3,9 @@ package dev.parley.client.media;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A block of a GIF: a frame or an extension.
- *
- * @param label the label of an extension, 0 for a frame
- */
+/// A block of a GIF: a frame or an extension.
+///
+/// @param label the label of an extension, 0 for a frame
 record GifBlock(int start, int end, int label) {
 
   private static final int HEADER = 13;
@@ -18,12 +16,12 @@ record GifBlock(int start, int end, int label) {
     return label == 0;
   }
 
-  /** The offset of the first block, after the header and the colour table. */
+  /// The offset of the first block, after the header and the colour table.
   static int first(byte[] gif) {
     return HEADER + colours(u8(gif, 10));
   }
 
-  /** The blocks up to the end of the GIF, or up to where it is cut off. */
+  /// The blocks up to the end of the GIF, or up to where it is cut off.
   static List<GifBlock> all(byte[] gif) {
     List<GifBlock> blocks = new ArrayList<>();
     int start = first(gif);
@@ -47,7 +45,7 @@ record GifBlock(int start, int end, int label) {
     return (flags & 0x80) == 0 ? 0 : 3 << (flags & 7) + 1;
   }
 
-  /** An unsigned byte; 0 after the end of the file. */
+  /// An unsigned byte; 0 after the end of the file.
   private static int u8(byte[] gif, int at) {
     return at < gif.length ? Byte.toUnsignedInt(gif[at]) : 0;
   }

@@ -6,16 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The format and size of a picture, read from its headers without decoding it. Clients show PNG,
- * JPEG, GIF and WebP.
- */
+/// The format and size of a picture, read from its headers without decoding it. Clients show PNG,
+/// JPEG, GIF and WebP.
 public record Picture(@Nullable Format format, int width, int height) {
 
-  /**
-   * The pixel limit for showing a picture, since a file of a few kilobytes can decode to a
-   * gigabyte.
-   */
+  /// The pixel limit for showing a picture, since a file of a few kilobytes can decode to a
+  /// gigabyte.
   private static final long MAX_PIXELS = 40_000_000;
 
   private static final int SEGMENT = 0xff;
@@ -36,7 +32,7 @@ public record Picture(@Nullable Format format, int width, int height) {
       this.beginning = beginning;
     }
 
-    /** The format of a file by its first bytes, empty if it is none of these. */
+    /// The format of a file by its first bytes, empty if it is none of these.
     public static Optional<Format> of(byte[] file) {
       String first = text(file, 0, 12);
       for (Format format : values()) {
@@ -54,7 +50,7 @@ public record Picture(@Nullable Format format, int width, int height) {
     }
   }
 
-  /** Reads the headers of a file; empty if it is not a picture that clients show. */
+  /// Reads the headers of a file; empty if it is not a picture that clients show.
   public static Optional<Picture> of(byte[] file) {
     try {
       return Format.of(file).flatMap(format -> read(format, ByteBuffer.wrap(file)));
@@ -88,10 +84,8 @@ public record Picture(@Nullable Format format, int width, int height) {
         : Optional.empty();
   }
 
-  /**
-   * Finds the frame header, which follows the tables and metadata. Parsing is strict, so that a
-   * decoder cannot find a different frame by reading one of the length fields as a marker.
-   */
+  /// Finds the frame header, which follows the tables and metadata. Parsing is strict, so that a
+  /// decoder cannot find a different frame by reading one of the length fields as a marker.
   private static Optional<Picture> jpeg(ByteBuffer in) {
     int at = 2;
     while (u8(in, at) == SEGMENT) {
@@ -113,7 +107,7 @@ public record Picture(@Nullable Format format, int width, int height) {
     return marker <= LAST_FRAME && marker != 0xc4 && marker != 0xc8 && marker != 0xcc;
   }
 
-  /** Uses the size of the largest frame, since decoders allocate that whatever the header says. */
+  /// Uses the size of the largest frame, since decoders allocate that whatever the header says.
   private static Optional<Picture> gif(ByteBuffer in) {
     int width = u16(in, 6);
     int height = u16(in, 8);
@@ -144,7 +138,7 @@ public record Picture(@Nullable Format format, int width, int height) {
     return Short.toUnsignedInt(in.getShort(at));
   }
 
-  /** Reads bytes as Latin-1 characters; fewer if the file ends earlier. */
+  /// Reads bytes as Latin-1 characters; fewer if the file ends earlier.
   static String text(byte[] file, int from, int length) {
     int start = Math.min(from, file.length);
     return new String(

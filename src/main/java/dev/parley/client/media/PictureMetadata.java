@@ -6,10 +6,8 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Set;
 
-/**
- * Removes metadata from pictures, such as location, time and owner. The pixels and the orientation
- * of a photo are kept.
- */
+/// Removes metadata from pictures, such as location, time and owner. The pixels and the orientation
+/// of a photo are kept.
 public final class PictureMetadata {
 
   private static final Set<String> PNG_CHUNKS =
@@ -25,7 +23,7 @@ public final class PictureMetadata {
 
   private PictureMetadata() {}
 
-  /** Returns a picture without its metadata, and any other file unchanged. */
+  /// Returns a picture without its metadata, and any other file unchanged.
   public static byte[] remove(byte[] file) {
     try {
       return Picture.Format.of(file)
@@ -132,7 +130,7 @@ public final class PictureMetadata {
     };
   }
 
-  /** The end of the pixel data after a scan header: the next marker, except restart markers. */
+  /// The end of the pixel data after a scan header: the next marker, except restart markers.
   private static int endOfScan(ByteBuffer in, int start) {
     for (int at = start; at + 1 < in.limit(); at++) {
       int next = u8(in, at + 1);
@@ -143,7 +141,7 @@ public final class PictureMetadata {
     return in.limit();
   }
 
-  /** An Exif segment with only the orientation of a photo; empty if the photo is upright. */
+  /// An Exif segment with only the orientation of a photo; empty if the photo is upright.
   private static byte[] direction(ByteBuffer segment) {
     int orientation = 1;
     try {

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Validates the pictures of users and groups: a small PNG, JPEG or WebP without animation. */
+/// Validates the pictures of users and groups: a small PNG, JPEG or WebP without animation.
 public final class ProfilePicture {
 
   public static final int MAX_BYTES = 4_096;
@@ -19,16 +19,14 @@ public final class ProfilePicture {
 
   private ProfilePicture() {}
 
-  /** Validates a published picture; empty if it is unsafe to decode. */
+  /// Validates a published picture; empty if it is unsafe to decode.
   public static Optional<byte[]> read(Bytes published) {
     return Optional.of(published.toArray()).filter(file -> defect(file).isEmpty());
   }
 
-  /**
-   * Strips a picture's metadata for publishing. An empty file stays empty.
-   *
-   * @throws MalformedException if the file is not a valid profile picture
-   */
+  /// Strips a picture's metadata for publishing. An empty file stays empty.
+  ///
+  /// @throws MalformedException if the file is not a valid profile picture
   public static Bytes prepare(byte[] file) {
     if (file.length == 0) {
       return Bytes.EMPTY;
@@ -61,10 +59,8 @@ public final class ProfilePicture {
     return Optional.empty();
   }
 
-  /**
-   * Detects animations. They are refused since hundreds of frames fit into a few kilobytes, and a
-   * list shows many pictures at once.
-   */
+  /// Detects animations. They are refused since hundreds of frames fit into a few kilobytes, and a
+  /// list shows many pictures at once.
   private static boolean mayBeAnimated(Picture picture, byte[] file) {
     return switch (requireNonNull(picture.format())) {
       case GIF -> true;

@@ -1,4 +1,4 @@
-/** Reads the format and size of pictures, and removes their metadata. */
+/// Reads the format and size of pictures, and removes their metadata.
 @NullMarked
 package dev.parley.client.media;
 

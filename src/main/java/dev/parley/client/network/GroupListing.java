@@ -6,16 +6,14 @@ import dev.parley.protocol.Hash;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A listed group, as a node reports it to one user.
- *
- * @param kind {@link ChatKind#CHANNEL} for an announcement group
- * @param title not escaped
- * @param members the number of members, including admins
- * @param creator the member who asked for the group, if a member did
- * @param forEveryone whether new members of the network join it automatically
- * @param wasMember whether the user has ever been in it, with this key or an earlier one
- */
+/// A listed group, as a node reports it to one user.
+///
+/// @param kind [ChatKind#CHANNEL] for an announcement group
+/// @param title not escaped
+/// @param members the number of members, including admins
+/// @param creator the member who asked for the group, if a member did
+/// @param forEveryone whether new members of the network join it automatically
+/// @param wasMember whether the user has ever been in it, with this key or an earlier one
 public record GroupListing(
     Hash chat,
     ChatKind kind,
@@ -27,17 +25,17 @@ public record GroupListing(
     boolean wasMember,
     State state) {
 
-  /** The user's relation to a listed group. */
+  /// The user's relation to a listed group.
   public enum State {
     MEMBER,
-    /** The user may join. */
+    /// The user may join.
     OPEN,
-    /** The user is due to join automatically; see {@link NetworkClient#autoJoin}. */
+    /// The user is due to join automatically; see [NetworkClient#autoJoin].
     DUE,
-    /** An admin has removed the user, and only an admin can add them again. */
+    /// An admin has removed the user, and only an admin can add them again.
     BANNED;
 
-    /** The name in JSON. */
+    /// The name in JSON.
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);

@@ -36,26 +36,20 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Terminates the authority of expired links and departed admins in one group or roster. The group
- * rules ignore a link's expiry and use limit, and a former admin can sign ops that predate the
- * leave. So a malicious node can admit people through either, until an admin signs a terminator.
- *
- * <p>The due work is derived from verified ops alone, since such a node would not report it.
- */
+/// Terminates the authority of expired links and departed admins in one group or roster. The group
+/// rules ignore a link's expiry and use limit, and a former admin can sign ops that predate the
+/// leave. So a malicious node can admit people through either, until an admin signs a terminator.
+///
+/// The due work is derived from verified ops alone, since such a node would not report it.
 public final class Housekeeping {
 
-  /**
-   * The grace period for the last joins to replicate, since a revocation invalidates those that it
-   * has not seen.
-   */
+  /// The grace period for the last joins to replicate, since a revocation invalidates those that it
+  /// has not seen.
   private static final long GRACE_MS = Hlc.HOUR_MS;
 
   private static final int MAX_TASKS = 50;
 
-  /**
-   * @param after the ops that the change must reference in addition to the heads
-   */
+  /// @param after the ops that the change must reference in addition to the heads
   private record Task(Change change, List<Hash> after) {}
 
   private final ParleyClientImpl client;
@@ -65,16 +59,14 @@ public final class Housekeeping {
   private final GroupState state;
   private final long nowMs;
 
-  /** The authorized joins of each link, the earliest first. */
+  /// The authorized joins of each link, the earliest first.
   private final Map<Hash, List<MemberOp>> joins;
 
   private final Set<Hash> named;
 
-  /**
-   * Fetches the chat's new ops. Call this constructor only in a procedure.
-   *
-   * @param isOut whether a key is excluded from the network
-   */
+  /// Fetches the chat's new ops. Call this constructor only in a procedure.
+  ///
+  /// @param isOut whether a key is excluded from the network
   public Housekeeping(ParleyClientImpl client, Hash chat, Predicate<Address> isOut) {
     List<MemberOp> ops = await(client.groups().ops(chat));
     this.client = client;
@@ -95,17 +87,13 @@ public final class Housekeeping {
             .collect(Collectors.toSet());
   }
 
-  /**
-   * Whether a user is responsible for a chat's housekeeping. A listed group is left to its node.
-   */
+  /// Whether a user is responsible for a chat's housekeeping. A listed group is left to its node.
   public static boolean isResponsible(Address user, GroupState state) {
     return state.membership(user).isAdmin() && !state.requireGroup().isListed();
   }
 
-  /**
-   * Whether a former admin retains authority that no current admin is senior enough to terminate.
-   * Only a new group fixes that.
-   */
+  /// Whether a former admin retains authority that no current admin is senior enough to terminate.
+  /// Only a new group fixes that.
   public static boolean hasDepartedSenior(GroupState state) {
     return state.users().values().stream()
         .flatMap(membership -> membership.grants().stream())
@@ -119,7 +107,7 @@ public final class Housekeeping {
     return !tasks().isEmpty();
   }
 
-  /** Signs the terminators that are due. Throws if a decision must be left to the user. */
+  /// Signs the terminators that are due. Throws if a decision must be left to the user.
   public void run() {
     List<Task> tasks = tasks();
     if (!tasks.isEmpty() && await(client.isCatchingUp())) {
@@ -156,10 +144,8 @@ public final class Housekeeping {
         .filter(add -> add.role() == Role.INVITATION && !add.ended());
   }
 
-  /**
-   * Plans the revocation of ended links. A revocation covers all adds of a key, so all of them must
-   * have ended.
-   */
+  /// Plans the revocation of ended links. A revocation covers all adds of a key, so all of them
+  /// must have ended.
   private Stream<Task> linkTasks() {
     return unrevokedLinks()
         .collect(Collectors.groupingBy(LimitedAdd::key, LinkedHashMap::new, Collectors.toList()))
@@ -180,7 +166,7 @@ public final class Housekeeping {
     return joins.getOrDefault(link.id(), List.of());
   }
 
-  /** When a link has ended, or will expire. */
+  /// When a link has ended, or will expire.
   private long endedMs(LimitedAdd link) {
     LongStream.Builder ends = LongStream.builder();
     if (!link.isOpen()) {
@@ -207,10 +193,8 @@ public final class Housekeeping {
         .reduce(isPoster ? LimitedAdd.NO_LIMIT : link.expires(), Math::min);
   }
 
-  /**
-   * Whether a link requires approval. It admits nobody by itself, so it is not revoked when it
-   * exceeds its limits or its author leaves.
-   */
+  /// Whether a link requires approval. It admits nobody by itself, so it is not revoked when it
+  /// exceeds its limits or its author leaves.
   private boolean isPoster(LimitedAdd link) {
     return state.requireGroup().kind() == ChatKind.NETWORK
         && !link.forNodes()

@@ -41,7 +41,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Previews and redeems one invite link. */
+/// Previews and redeems one invite link.
 final class Joining {
 
   private final ParleyClientImpl client;
@@ -72,10 +72,8 @@ final class Joining {
     return await(asLink.get(path, json -> json.getBoolean("suffix_found", false)));
   }
 
-  /**
-   * Parses a link's preview. Accepts only the destinations that its form allows, and checks them
-   * against the link.
-   */
+  /// Parses a link's preview. Accepts only the destinations that its form allows, and checks them
+  /// against the link.
   private LinkPreview preview(JsonObject json) {
     JsonObject roster = json.getJsonObject("network");
     Destination network = NetworkResponses.destination(roster);
@@ -107,10 +105,8 @@ final class Joining {
         forNodes ? NetworkResponses.nodes(json) : List.of());
   }
 
-  /**
-   * Returns the inviter. A personal link identifies its creator, so a node cannot substitute
-   * another user.
-   */
+  /// Returns the inviter. A personal link identifies its creator, so a node cannot substitute
+  /// another user.
   private @Nullable Inviter inviter(JsonObject json) {
     Inviter reported = NetworkResponses.inviter(json);
     if (link.form() != Form.PERSON) {
@@ -122,11 +118,9 @@ final class Joining {
     return reported != null ? reported : new Inviter(Address.of(link.lead().view()), "");
   }
 
-  /**
-   * @param role {@link Role#MEMBER} or {@link Role#NODE}
-   * @param wantsGroup whether to join the link's group too, and not only the network
-   * @param succeeds whether the user consents to succeed the key that the link replaces
-   */
+  /// @param role [Role#MEMBER] or [Role#NODE]
+  /// @param wantsGroup whether to join the link's group too, and not only the network
+  /// @param succeeds whether the user consents to succeed the key that the link replaces
   LinkPreview join(Role role, Predicate<Hash> wantsGroup, Predicate<Address> succeeds) {
     LinkPreview preview = look();
     LinkPreview.LostAccount lost = preview.replaces();
@@ -190,10 +184,8 @@ final class Joining {
     }
   }
 
-  /**
-   * Builds the join request. Signatures are bound to a node, so the link's key signs the ops again
-   * for the receiving one.
-   */
+  /// Builds the join request. Signatures are bound to a node, so the link's key signs the ops again
+  /// for the receiving one.
   private JsonObject body(List<MemberOp> ops, RequestSigner request) {
     RequestSigner author = new RequestSigner(linkKey, SigningString.PLAIN, request.node());
     JsonArray items = new JsonArray();
@@ -204,7 +196,7 @@ final class Joining {
     return new JsonObject().put("invitation", linkKey.address().toString()).put("ops", items);
   }
 
-  /** Returns the HLC timestamp of the last join op; 0 if the user was already a member. */
+  /// Returns the HLC timestamp of the last join op; 0 if the user was already a member.
   static long hlc(JsonObject json) {
     ResponseReader.requireAccepted(json);
     List<JsonObject> results = JsonFields.objects(json, "results");
@@ -216,7 +208,7 @@ final class Joining {
     return isKnown ? 0 : Hlc.parse(JsonFields.text(last, "hlc"), "hlc");
   }
 
-  /** Accepts a group by setting a read position, so that it is not listed as a message request. */
+  /// Accepts a group by setting a read position, so that it is not listed as a message request.
   static void accept(ParleyClientImpl client, Hash group, long joined) {
     // Falls back to an earlier join, which may have lost its response and left the group
     // unaccepted.
@@ -231,7 +223,7 @@ final class Joining {
     await(client.groups().added(group, client.address()));
   }
 
-  /** Returns the HLC timestamp of the user's earlier join; 0 if the node does not report it. */
+  /// Returns the HLC timestamp of the user's earlier join; 0 if the node does not report it.
   private static long joinedEarlier(ParleyClientImpl client, Hash group) {
     return await(
         client

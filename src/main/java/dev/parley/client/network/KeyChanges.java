@@ -33,44 +33,38 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The keys that are excluded from a network, and their successors, computed from the roster's
- * signed ops. The rules are in the protocol documentation, under "Key revocation". Immutable.
- */
+/// The keys that are excluded from a network, and their successors, computed from the roster's
+/// signed ops. The rules are in the protocol documentation, under "Key revocation". Immutable.
 public final class KeyChanges {
 
-  /**
-   * How long before its removal from the roster an old key may have left a group as part of its
-   * lock-out.
-   */
+  /// How long before its removal from the roster an old key may have left a group as part of its
+  /// lock-out.
   private static final long LEAVING_MS = 7 * Hlc.DAY_MS;
 
   private final GroupState state;
 
-  /** The keys that each lock-out names with their consent, by the key that it retires. */
+  /// The keys that each lock-out names with their consent, by the key that it retires.
   private final Map<Address, Set<Address>> named = new HashMap<>();
 
-  /** The authorized invitations that replace each key, oldest first. */
+  /// The authorized invitations that replace each key, oldest first.
   private final Map<Address, List<Replacement>> replacements = new HashMap<>();
 
-  /** The HLC timestamp at which each retired key was retired. */
+  /// The HLC timestamp at which each retired key was retired.
   private final Map<Address, Long> retirements = new HashMap<>();
 
-  /** The joins through links that require approval. */
+  /// The joins through links that require approval.
   private final Set<Hash> requests;
 
-  /** The targets of the admins' removals, even if their adds have become unauthorized since. */
+  /// The targets of the admins' removals, even if their adds have become unauthorized since.
   private final Set<Address> banned;
 
   private final People people;
 
-  /** The keys that a lock-out has named, but whose old key has got another next key. */
+  /// The keys that a lock-out has named, but whose old key has got another next key.
   private final Set<Address> superseded;
 
-  /**
-   * @param from the link's HLC timestamp
-   * @param joined the keys that have joined with their consent
-   */
+  /// @param from the link's HLC timestamp
+  /// @param joined the keys that have joined with their consent
   private record Replacement(Hash link, long from, Address admin, Set<Address> joined) {}
 
   private KeyChanges(List<MemberOp> ops, GroupState state) {
@@ -95,10 +89,8 @@ public final class KeyChanges {
     return of(ops, GroupState.of(ops));
   }
 
-  /**
-   * @param ops the roster's ops, including the leaves that name a successor
-   * @param state the state resolved from these ops
-   */
+  /// @param ops the roster's ops, including the leaves that name a successor
+  /// @param state the state resolved from these ops
   public static KeyChanges of(List<MemberOp> ops, GroupState state) {
     return new KeyChanges(ops, state);
   }
@@ -148,10 +140,8 @@ public final class KeyChanges {
         .forEach(old -> retirements.merge(old, replacedAt(old), Math::min));
   }
 
-  /**
-   * A replacement link takes effect when the key has lost its last add by an admin. A thief can
-   * postdate the key's own leave, so the next link caps its time.
-   */
+  /// A replacement link takes effect when the key has lost its last add by an admin. A thief can
+  /// postdate the key's own leave, so the next link caps its time.
   private long replacedAt(Address old) {
     return state.membership(old).grants().stream()
         .filter(grant -> !isJoin(grant))
@@ -182,23 +172,23 @@ public final class KeyChanges {
         .collect(Collectors.toSet());
   }
 
-  /** Whether this is the add of an admin's link that replaces a key. */
+  /// Whether this is the add of an admin's link that replaces a key.
   boolean replaces(Hash link, Address old) {
     return replacements.getOrDefault(old, List.of()).stream()
         .anyMatch(one -> one.link().equals(link));
   }
 
-  /** Whether a key has named a successor, or an admin has replaced it. */
+  /// Whether a key has named a successor, or an admin has replaced it.
   public boolean isRetired(Address key) {
     return retirements.containsKey(key);
   }
 
-  /** Whether a key was retired before an HLC timestamp, so that its records of then are ignored. */
+  /// Whether a key was retired before an HLC timestamp, so that its records of then are ignored.
   public boolean wasRetiredBefore(Address key, long hlc) {
     return retirements.getOrDefault(key, Long.MAX_VALUE) < hlc;
   }
 
-  /** Whether a key has left or was removed. A join by a link does not bring it back. */
+  /// Whether a key has left or was removed. A join by a link does not bring it back.
   private boolean isRemoved(Address key) {
     return (state.membership(key).hasRevokedGrant() || banned.contains(key)) && !isHeldByAdmin(key);
   }
@@ -208,23 +198,19 @@ public final class KeyChanges {
         .anyMatch(grant -> grant.isOpen() && !isJoin(grant));
   }
 
-  /**
-   * Whether signed ops prove that a key is retired, removed or awaiting approval, or has lost the
-   * succession for which a lock-out named it. False for an unknown key.
-   */
+  /// Whether signed ops prove that a key is retired, removed or awaiting approval, or has lost the
+  /// succession for which a lock-out named it. False for an unknown key.
   public boolean isOut(Address key) {
     return isRetired(key) || isRemoved(key) || isWaiting(key) || isSuperseded(key);
   }
 
-  /** Whether a lock-out has named a key, but its old key has got another next key. */
+  /// Whether a lock-out has named a key, but its old key has got another next key.
   public boolean isSuperseded(Address key) {
     return superseded.contains(key);
   }
 
-  /**
-   * Returns those of a group's members that are superseded, or whose successor is a member too.
-   * They get no chat keys, so omitting them hides no reader.
-   */
+  /// Returns those of a group's members that are superseded, or whose successor is a member too.
+  /// They get no chat keys, so omitting them hides no reader.
   public List<Address> obsoleteAmong(Set<Address> members) {
     return members.stream()
         .filter(key ->
@@ -238,26 +224,24 @@ public final class KeyChanges {
     return !isRetired(key) && !isRemoved(key) && !isStranger(key);
   }
 
-  /**
-   * Whether a key has joined only through links that require approval, and no admin has decided
-   * yet.
-   */
+  /// Whether a key has joined only through links that require approval, and no admin has decided
+  /// yet.
   boolean isWaiting(Address key) {
     return wasIn(key) && isStranger(key);
   }
 
-  /** Whether a key is unknown or awaits approval, and is neither retired nor removed. */
+  /// Whether a key is unknown or awaits approval, and is neither retired nor removed.
   public boolean isStranger(Address key) {
     return !isRetired(key) && !isRemoved(key) && !wasAdmitted(key);
   }
 
-  /** Whether a key is or was a member. An applicant is not, since anybody can become one. */
+  /// Whether a key is or was a member. An applicant is not, since anybody can become one.
   public boolean wasAdmitted(Address key) {
     return state.membership(key).grants().stream()
         .anyMatch(grant -> !requests.contains(grant.seniority().op()));
   }
 
-  /** Whether the roster's ops are known. */
+  /// Whether the roster's ops are known.
   public boolean hasRoster() {
     return state.group() != null;
   }
@@ -266,7 +250,7 @@ public final class KeyChanges {
     return state.membership(key).roleAt(hlc) == Role.ADMIN;
   }
 
-  /** Whether a key is or was a node of the network. */
+  /// Whether a key is or was a node of the network.
   public boolean wasNode(Address key) {
     return state.limited().values().stream()
         .anyMatch(add -> add.role() == Role.NODE && add.key().equals(key));
@@ -276,20 +260,18 @@ public final class KeyChanges {
     return state.limitedOps().contains(grant.seniority().op());
   }
 
-  /** Whether a key has been a member. */
+  /// Whether a key has been a member.
   public boolean wasIn(Address key) {
     return !state.membership(key).grants().isEmpty();
   }
 
-  /** Whether a key has an unrevoked add. It may still be excluded; see {@link #isOut}. */
+  /// Whether a key has an unrevoked add. It may still be excluded; see [#isOut].
   boolean isListed(Address key) {
     return state.membership(key).isMember();
   }
 
-  /**
-   * Whether the last role that admins granted a key is admin. Timestamps are not used, since they
-   * can be forged.
-   */
+  /// Whether the last role that admins granted a key is admin. Timestamps are not used, since they
+  /// can be forged.
   boolean wasAdmin(Address key) {
     return state.membership(key).grants().stream()
         .filter(grant -> !isJoin(grant))
@@ -298,12 +280,12 @@ public final class KeyChanges {
         .isPresent();
   }
 
-  /** Returns all keys that have a successor, ordered by address. */
+  /// Returns all keys that have a successor, ordered by address.
   public List<NewKey> all() {
     return steps().flatMap(step -> newKey(step.old()).stream()).toList();
   }
 
-  /** Returns each key that has a next key, ordered by address. */
+  /// Returns each key that has a next key, ordered by address.
   private Stream<NewKey> steps() {
     return replacements.keySet().stream().sorted().flatMap(old -> Stream.ofNullable(next(old)));
   }
@@ -312,14 +294,14 @@ public final class KeyChanges {
     return people;
   }
 
-  /** Returns the keys whose chain of next keys leads to a key. */
+  /// Returns the keys whose chain of next keys leads to a key.
   public Set<Address> predecessors(Address key) {
     Map<Address, List<NewKey>> byNext = steps().collect(Collectors.groupingBy(NewKey::key));
     return reachable(
         List.of(key), next -> byNext.getOrDefault(next, List.of()).stream().map(NewKey::old));
   }
 
-  /** Follows the next keys of a key to the first one that is in the network. */
+  /// Follows the next keys of a key to the first one that is in the network.
   public Optional<NewKey> newKey(Address old) {
     NewKey step = next(old);
     for (int steps = 1; step != null && !isIn(step.key()) && steps < Limits.KEY_CHANGES; steps++) {
@@ -330,7 +312,7 @@ public final class KeyChanges {
         .map(last -> new NewKey(old, last.key(), last.confirmedBy()));
   }
 
-  /** Returns the direct successor of a key, which may itself be excluded by now. */
+  /// Returns the direct successor of a key, which may itself be excluded by now.
   public Optional<Address> nextKey(Address old) {
     return Optional.ofNullable(people.successors().get(old));
   }
@@ -348,21 +330,19 @@ public final class KeyChanges {
         .orElse(null);
   }
 
-  /** Returns the keys that have consented to succeed some keys, transitively. */
+  /// Returns the keys that have consented to succeed some keys, transitively.
   public Set<Address> followers(Collection<Address> keys) {
     return reachable(keys, this::directFollowers);
   }
 
-  /** Returns the keys that a removal of some keys covers: these, and then their followers. */
+  /// Returns the keys that a removal of some keys covers: these, and then their followers.
   public Stream<Address> withFollowers(Collection<Address> keys) {
     return Stream.concat(keys.stream(), followers(keys).stream());
   }
 
-  /**
-   * Returns the links by which a removed user could come back with a new key: those that replace
-   * her key or a follower, and those by which these keys or an earlier one have joined. Includes
-   * links that have ended or need approval.
-   */
+  /// Returns the links by which a removed user could come back with a new key: those that replace
+  /// her key or a follower, and those by which these keys or an earlier one have joined. Includes
+  /// links that have ended or need approval.
   public Set<Address> linksKnownTo(Address user) {
     List<Address> own = withFollowers(List.of(user)).toList();
     Stream<Address> earlier =
@@ -396,10 +376,8 @@ public final class KeyChanges {
     return found;
   }
 
-  /**
-   * Returns the role that a successor inherits in a group: the one that the old key has, or had
-   * when it left during the lock-out.
-   */
+  /// Returns the role that a successor inherits in a group: the one that the old key has, or had
+  /// when it left during the lock-out.
   public @Nullable Role roleToInherit(Address old, Membership inGroup) {
     if (inGroup.isMember()) {
       return inGroup.role();

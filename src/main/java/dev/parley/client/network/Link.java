@@ -6,21 +6,19 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An invite link of a group or of the network, as the node reports it. Times are in Unix
- * milliseconds.
- *
- * @param address the address of the link's key, which is its public identifier
- * @param chat the group or network that lists the link
- * @param add the op that created the link
- * @param author who signed that op
- * @param expires the expiry time, or {@link #NO_LIMIT}
- * @param uses the maximum number of joins, or {@link #NO_LIMIT}
- * @param needsApproval whether invitees wait for an admin's approval. Such a link never expires.
- * @param replaces the lost key whose owner the link is for
- * @param group in the network's list, the group that the link leads to
- * @param joined at most 100 of its invitees
- */
+/// An invite link of a group or of the network, as the node reports it. Times are in Unix
+/// milliseconds.
+///
+/// @param address the address of the link's key, which is its public identifier
+/// @param chat the group or network that lists the link
+/// @param add the op that created the link
+/// @param author who signed that op
+/// @param expires the expiry time, or [#NO_LIMIT]
+/// @param uses the maximum number of joins, or [#NO_LIMIT]
+/// @param needsApproval whether invitees wait for an admin's approval. Such a link never expires.
+/// @param replaces the lost key whose owner the link is for
+/// @param group in the network's list, the group that the link leads to
+/// @param joined at most 100 of its invitees
 public record Link(
     Address address,
     Hash chat,
@@ -41,7 +39,7 @@ public record Link(
 
   public static final long NO_LIMIT = Long.MAX_VALUE;
 
-  /** Whether somebody can join by a link, or why not. */
+  /// Whether somebody can join by a link, or why not.
   public enum State {
     LIVE,
     EXPIRED,
@@ -49,7 +47,7 @@ public record Link(
     REVOKED,
     INVITER_LEFT;
 
-    /** The name in JSON. */
+    /// The name in JSON.
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);

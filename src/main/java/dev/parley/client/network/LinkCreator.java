@@ -30,12 +30,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates invite links. Their secrets derive from the user's key, so they can be recovered later.
- */
+/// Creates invite links. Their secrets derive from the user's key, so they can be recovered later.
 final class LinkCreator {
 
-  /** Matches loopback and wildcard hosts, which are useless to other machines. */
+  /// Matches loopback and wildcard hosts, which are useless to other machines.
   private static final Pattern LOCAL =
       Pattern.compile("(?i)localhost|127(\\.\\d+){3}|0\\.0\\.0\\.0|\\[[0:]+1?]");
 
@@ -51,7 +49,7 @@ final class LinkCreator {
     return forPerson(asAdmin(lists.requireNetwork()), options, more);
   }
 
-  /** Creates a personal link. The root key is not a person, so its link opens no dialog. */
+  /// Creates a personal link. The root key is not a person, so its link opens no dialog.
   NewLink forPerson(Network network, LinkOptions options, Terms more) {
     return network.root().equals(client.address())
         ? intoNetwork(network, Form.NETWORK, network.id(), options, more)
@@ -101,10 +99,8 @@ final class LinkCreator {
     return new NewLink(link, Link.NO_LIMIT, Integer.MAX_VALUE, false, false, true);
   }
 
-  /**
-   * Returns the adds of approval links, newest first. They come from the ops, since a node lists
-   * only a member's own links.
-   */
+  /// Returns the adds of approval links, newest first. They come from the ops, since a node lists
+  /// only a member's own links.
   private List<LimitedAdd> addsWithApproval(
       Network network, List<MemberOp> ops, GroupState roster) {
     return ops.stream()
@@ -170,10 +166,8 @@ final class LinkCreator {
     return made.link().key().address();
   }
 
-  /**
-   * Derives a new link. Each gets a unique expiry millisecond, since equal inputs would derive the
-   * same key.
-   */
+  /// Derives a new link. Each gets a unique expiry millisecond, since equal inputs would derive the
+  /// same key.
   private NewLink derive(
       @Nullable Network network, Form form, Bytes to, LinkOptions options, Terms more) {
     long expires = client.requests().nextTs() + options.lifetime().toMillis();
@@ -186,10 +180,8 @@ final class LinkCreator {
     return JoinLinks.derive(publicUrl(network), form, to, client.requests().key(), expires);
   }
 
-  /**
-   * Derives a link's secret again; empty unless it is an approval link, or was derived from this
-   * user's key.
-   */
+  /// Derives a link's secret again; empty unless it is an approval link, or was derived from this
+  /// user's key.
   Optional<JoinLink> recover(@Nullable Network network, Link link) {
     if (link.needsApproval()) {
       return Optional.of(JoinLinks.withApproval(publicUrl(network), link.chat(), link.expires()))
@@ -206,10 +198,8 @@ final class LinkCreator {
         .findFirst();
   }
 
-  /**
-   * Chooses the node URL for a link. Prefers the client's own, since the web client served there
-   * can read the secret. Only a local URL is replaced by a public one that the node reports.
-   */
+  /// Chooses the node URL for a link. Prefers the client's own, since the web client served there
+  /// can read the secret. Only a local URL is replaced by a public one that the node reports.
   private URI publicUrl(@Nullable Network network) {
     Stream<URI> published =
         Stream.ofNullable(network)

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Revokes links, in their group and in the roster. */
+/// Revokes links, in their group and in the roster.
 final class LinkRevoker {
 
   private static final Set<String> NOT_IN_GROUP = Set.of("not_member", "not_found");
@@ -29,18 +29,14 @@ final class LinkRevoker {
     this.lists = lists;
   }
 
-  /**
-   * @param removeInvitees whether the link's invitees are removed too
-   */
+  /// @param removeInvitees whether the link's invitees are removed too
   void revoke(Link link, boolean removeInvitees) {
     asAdmin(link, removeInvitees);
     revokeIn(otherChat(lists.network().orElse(null), link), link, removeInvitees);
   }
 
-  /**
-   * Returns the other chat in which a link is registered: the network for a group's entry, and vice
-   * versa.
-   */
+  /// Returns the other chat in which a link is registered: the network for a group's entry, and
+  /// vice versa.
   private static @Nullable Hash otherChat(@Nullable Network network, Link link) {
     if (network == null || !network.isAdmin()) {
       return null;
@@ -48,14 +44,14 @@ final class LinkRevoker {
     return link.chat().equals(network.id()) ? link.group() : network.id();
   }
 
-  /** Revokes a link's entries in one chat. */
+  /// Revokes a link's entries in one chat.
   void revokeIn(@Nullable Hash chat, Link link, boolean removeInvitees) {
     if (chat != null) {
       twins(chat, link).forEach(twin -> asAdmin(twin, removeInvitees));
     }
   }
 
-  /** The entries of the same link in another chat, as far as the user may see them. */
+  /// The entries of the same link in another chat, as far as the user may see them.
   private List<Link> twins(Hash chat, Link link) {
     try {
       return lists.links(chat, other -> other.address().equals(link.address()));
@@ -67,7 +63,7 @@ final class LinkRevoker {
     }
   }
 
-  /** Revokes a link only in the chat that listed this entry. */
+  /// Revokes a link only in the chat that listed this entry.
   private void asAdmin(Link link, boolean removeInvitees) {
     OpSender sender = client.groups().sender();
     Hash chat = link.chat();

@@ -37,20 +37,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the node's lists of links, members and groups. Only {@link #rosterOps} needs a group's ops.
- */
+/// Reads the node's lists of links, members and groups. Only [#rosterOps] needs a group's ops.
 final class ListReader {
 
   private static final int PAGE = 500;
 
-  /** Bounds the pagination, since a malicious node could return pages forever. */
+  /// Bounds the pagination, since a malicious node could return pages forever.
   private static final int MAX_PAGES = 400;
 
-  /**
-   * Limits the groups in a purge, since each op lists only 18 chats and stays in the roster
-   * permanently.
-   */
+  /// Limits the groups in a purge, since each op lists only 18 chats and stays in the roster
+  /// permanently.
   private static final int MAX_UNUSED_GROUPS = 9_000;
 
   private record Page<T>(List<T> items, @Nullable String next) {}
@@ -61,7 +57,7 @@ final class ListReader {
     this.client = client;
   }
 
-  /** Fetches the node's private network; empty at a local or open node. */
+  /// Fetches the node's private network; empty at a local or open node.
   Optional<Network> network() {
     try {
       return Optional.of(get("/network", NetworkResponses::network));
@@ -77,7 +73,7 @@ final class ListReader {
     return network().orElseThrow(NotPrivateException::new);
   }
 
-  /** The ops that make the user an admin or a member. */
+  /// The ops that make the user an admin or a member.
   List<Hash> ownAdds(Hash chat) {
     return invitations(chat, 1, null, json -> JsonFields.hashes(json, "own_adds"));
   }
@@ -108,10 +104,8 @@ final class ListReader {
         wanted);
   }
 
-  /**
-   * Returns the candidates who are members. The member list is ordered by address, so each request
-   * seeks to the next candidate, and a large group costs at most one request per candidate.
-   */
+  /// Returns the candidates who are members. The member list is ordered by address, so each request
+  /// seeks to the next candidate, and a large group costs at most one request per candidate.
   Set<Address> membersAmong(Hash chat, Collection<Address> candidates) {
     Set<Address> found = new HashSet<>();
     for (NavigableSet<Address> left = new TreeSet<>(candidates); !left.isEmpty(); ) {
@@ -128,9 +122,8 @@ final class ListReader {
     return found;
   }
 
-  /**
-   * Returns the signer of the add that grants a user's current role; empty if the user has no role.
-   */
+  /// Returns the signer of the add that grants a user's current role; empty if the user has no
+  /// role.
   Optional<Address> addedBy(Hash chat, Address user) {
     return await(client.groups().members(chat, 1, cursorBefore(user))).members().stream()
         .filter(member -> member.address().equals(user))
@@ -145,7 +138,7 @@ final class ListReader {
         : String.format(Locale.ROOT, "0x%040x", number.subtract(BigInteger.ONE));
   }
 
-  /** The groups that these keys have created and that nobody else uses, up to a limit. */
+  /// The groups that these keys have created and that nobody else uses, up to a limit.
   List<Hash> unusedGroups(List<Address> creators) {
     List<Hash> found = new ArrayList<>();
     for (Address creator : creators) {
@@ -164,7 +157,7 @@ final class ListReader {
         json -> new Page<>(NetworkResponses.groupsOf(json, creator), json.getString("next")));
   }
 
-  /** The verified leaves of the roster that name a successor. */
+  /// The verified leaves of the roster that name a successor.
   List<MemberOp> successors(Hash network) {
     // Requests smaller pages, since each key has up to two such leaves.
     return all(
@@ -175,7 +168,7 @@ final class ListReader {
         op -> GroupOp.of(op).isLockOut());
   }
 
-  /** Downloads the verified ops of the roster, including the leaves that name a successor. */
+  /// Downloads the verified ops of the roster, including the leaves that name a successor.
   List<MemberOp> rosterOps(Hash network) {
     return await(client.groups().history(network, History.NONE))
         .with(successors(network))
@@ -183,7 +176,7 @@ final class ListReader {
         .ops();
   }
 
-  /** Fetches the network's listed groups; empty at a node that is not private. */
+  /// Fetches the network's listed groups; empty at a node that is not private.
   List<GroupListing> listedGroups() {
     try {
       return all(

@@ -26,7 +26,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** Creates and joins listed groups. The node signs these ops. The methods block. */
+/// Creates and joins listed groups. The node signs these ops. The methods block.
 final class ListedGroupCalls {
 
   private static final int MAX_FOR_EVERYONE = 16;
@@ -95,10 +95,8 @@ final class ListedGroupCalls {
     };
   }
 
-  /**
-   * Joins the listed groups that are due. A group that refuses the user stays due, and does not
-   * stop the other joins.
-   */
+  /// Joins the listed groups that are due. A group that refuses the user stays due, and does not
+  /// stop the other joins.
   List<GroupListing> autoJoin() {
     List<GroupListing> joined = new ArrayList<>();
     for (GroupListing group : lists.listedGroups()) {
@@ -109,7 +107,7 @@ final class ListedGroupCalls {
     return joined;
   }
 
-  /** Joins a listed group. Returns false if the node refuses, and throws on a temporary failure. */
+  /// Joins a listed group. Returns false if the node refuses, and throws on a temporary failure.
   boolean tryToJoin(Hash group) {
     try {
       join(group);
@@ -122,7 +120,7 @@ final class ListedGroupCalls {
     }
   }
 
-  /** Joins an approved user to the groups for everyone. A refusal does not stop the other joins. */
+  /// Joins an approved user to the groups for everyone. A refusal does not stop the other joins.
   void joinNewcomer(Address user) {
     if (await(client.identities(List.of(user))).values().stream()
         .anyMatch(NetworkResponses::isBot)) {
@@ -138,10 +136,8 @@ final class ListedGroupCalls {
     return "/network/groups/" + group + "/join";
   }
 
-  /**
-   * Sets whether everyone joins a group automatically. The setting is rebuilt from the node's list,
-   * which drops purged groups.
-   */
+  /// Sets whether everyone joins a group automatically. The setting is rebuilt from the node's
+  /// list, which drops purged groups.
   Receipt setForEveryone(Hash group, boolean isOn) {
     Network network = lists.requireNetwork();
     requireAdmin(network);

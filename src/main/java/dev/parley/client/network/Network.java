@@ -8,16 +8,14 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.records.NetworkSettings;
 import java.util.List;
 
-/**
- * A private network, as a node reports it to one user.
- *
- * @param id the chat id of its roster
- * @param name not escaped
- * @param root the address of its root key, which belongs to no person
- * @param waiting the users who await approval, and are not included in {@code people}
- * @param role the user's role in the network
- * @param stored how many bytes the node stores for the user
- */
+/// A private network, as a node reports it to one user.
+///
+/// @param id the chat id of its roster
+/// @param name not escaped
+/// @param root the address of its root key, which belongs to no person
+/// @param waiting the users who await approval, and are not included in `people`
+/// @param role the user's role in the network
+/// @param stored how many bytes the node stores for the user
 public record Network(
     Hash id,
     String name,

@@ -38,12 +38,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/**
- * Reads the private network that a node is in, and lets its admins change it. Thread-safe.
- *
- * <p>At a local or open node, there are no listed groups, and most other methods fail with {@link
- * NotPrivateException}.
- */
+/// Reads the private network that a node is in, and lets its admins change it. Thread-safe.
+///
+/// At a local or open node, there are no listed groups, and most other methods fail with
+/// [NotPrivateException].
 public final class NetworkClient {
 
   private final ParleyClientImpl client;
@@ -62,20 +60,18 @@ public final class NetworkClient {
     return new NetworkClient(client);
   }
 
-  /** The network with its settings and nodes; empty if the node is local or open. */
+  /// The network with its settings and nodes; empty if the node is local or open.
   public Future<Optional<Network>> find() {
     return procedures.call(lists::network);
   }
 
-  /** Like {@link #find}, but fails with {@link NotPrivateException} at a local or open node. */
+  /// Like [#find], but fails with [NotPrivateException] at a local or open node.
   public Future<Network> get() {
     return procedures.call(lists::requireNetwork);
   }
 
-  /**
-   * Returns the nodes to which the client can fail over, with their peer ids. Works in any access
-   * mode.
-   */
+  /// Returns the nodes to which the client can fail over, with their peer ids. Works in any access
+  /// mode.
   public Future<Map<URI, NodeId>> fallbacks() {
     return procedures.call(this::findFallbacks);
   }
@@ -98,7 +94,7 @@ public final class NetworkClient {
     return usable;
   }
 
-  /** Whether the client was given another public name of the node, such as its former domain. */
+  /// Whether the client was given another public name of the node, such as its former domain.
   private static boolean isOtherName(URI url, NodeList own) {
     return isHttps(own.given().getFirst())
         && own.given().stream().noneMatch(given -> url.getHost().equalsIgnoreCase(given.getHost()));
@@ -108,7 +104,7 @@ public final class NetworkClient {
     return url.getScheme().equals("https");
   }
 
-  /** All people of the network, with their names, ordered by address. */
+  /// All people of the network, with their names, ordered by address.
   public Future<List<NetworkMember>> colleagues() {
     return procedures.call(() -> colleagues(lists.requireNetwork()));
   }
@@ -128,7 +124,7 @@ public final class NetworkClient {
         .toList();
   }
 
-  /** The addresses of all people of the network; empty at a local or open node. */
+  /// The addresses of all people of the network; empty at a local or open node.
   public Future<List<Address>> people() {
     return procedures.call(() ->
         lists.network().stream()
@@ -141,7 +137,7 @@ public final class NetworkClient {
     return lists.members(network.id(), member -> !member.address().equals(network.root()));
   }
 
-  /** The verified names of those users who have one. Works at a node of any kind. */
+  /// The verified names of those users who have one. Works at a node of any kind.
   public Future<Map<Address, String>> names(Collection<Address> users) {
     return procedures.call(() -> namesOf(users));
   }
@@ -154,10 +150,8 @@ public final class NetworkClient {
     return names;
   }
 
-  /**
-   * Returns the names of the former members who use the most storage at the node, without the keys
-   * that have a successor. Admins only.
-   */
+  /// Returns the names of the former members who use the most storage at the node, without the keys
+  /// that have a successor. Admins only.
   public Future<Map<Address, String>> formerNames() {
     return procedures.call(() -> {
       String path = "/network/storage?limit=10000&standing=former";
@@ -173,26 +167,26 @@ public final class NetworkClient {
     });
   }
 
-  /** Whether a key is an admin or a member of the network. */
+  /// Whether a key is an admin or a member of the network.
   public Future<Boolean> isPerson(Address address) {
     return procedures.call(
         () -> !lists.membersAmong(lists.requireNetwork().id(), Set.of(address)).isEmpty());
   }
 
-  /** Returns the keys that belong to people in the network; none at a local or open node. */
+  /// Returns the keys that belong to people in the network; none at a local or open node.
   public Future<Set<Address>> peopleAmong(Collection<Address> keys) {
     List<Address> copy = List.copyOf(keys);
     return procedures.call(
         () -> lists.network().map(it -> lists.membersAmong(it.id(), copy)).orElse(Set.of()));
   }
 
-  /** Adds a person or a node without a link, or gives a person another role. */
+  /// Adds a person or a node without a link, or gives a person another role.
   public Future<Receipt> add(Address address, Role role) {
     // Whoever gets the member role may have been an admin.
     return send(_ -> role == Role.MEMBER ? Change.demote(address) : Change.add(address, role));
   }
 
-  /** Whether the user has joined through an approval link, and still awaits an admin's decision. */
+  /// Whether the user has joined through an approval link, and still awaits an admin's decision.
   public Future<Boolean> isWaiting() {
     return find()
         .map(false)
@@ -202,12 +196,10 @@ public final class NetworkClient {
                 : Future.failedFuture(failure));
   }
 
-  /**
-   * Approves one of the {@link Network#waiting} users. Admins only; use {@link #remove} to decline.
-   *
-   * <p>A user who is not a bot also joins the groups for everyone, best-effort. No chat keys are
-   * granted.
-   */
+  /// Approves one of the [Network#waiting] users. Admins only; use [#remove] to decline.
+  ///
+  /// A user who is not a bot also joins the groups for everyone, best-effort. No chat keys are
+  /// granted.
   public Future<Receipt> approve(Address address) {
     return send(
             network -> {
@@ -227,75 +219,61 @@ public final class NetworkClient {
                 .otherwise(receipt));
   }
 
-  /** The groups that everybody in the network may join, ordered by id. */
+  /// The groups that everybody in the network may join, ordered by id.
   public Future<List<GroupListing>> listedGroups() {
     return procedures.call(lists::listedGroups);
   }
 
-  /**
-   * Creates a listed group, with the user as an admin.
-   *
-   * @param kind {@link ChatKind#CHANNEL} for an announcement group
-   * @param history whether new members see earlier messages
-   * @param forEveryone see {@link #setForEveryone}. If that is not allowed, no group is created
-   */
+  /// Creates a listed group, with the user as an admin.
+  ///
+  /// @param kind [ChatKind#CHANNEL] for an announcement group
+  /// @param history whether new members see earlier messages
+  /// @param forEveryone see [#setForEveryone]. If that is not allowed, no group is created
   public Future<GroupListing> createListed(
       ChatKind kind, String title, boolean history, boolean forEveryone) {
     return procedures.call(() -> listed.create(kind, title, history, forEveryone));
   }
 
-  /**
-   * Joins a listed group, and accepts it.
-   *
-   * @return fails with {@link RefusedException} if the user is banned, or the group is full
-   */
+  /// Joins a listed group, and accepts it.
+  ///
+  /// @return fails with [RefusedException] if the user is banned, or the group is full
   public Future<Void> joinListed(Hash group) {
     return procedures.run(() -> listed.join(group));
   }
 
-  /** Like {@link #joinListed}, but returns false if the node refuses the user. */
+  /// Like [#joinListed], but returns false if the node refuses the user.
   public Future<Boolean> tryToJoinListed(Hash group) {
     return procedures.call(() -> listed.tryToJoin(group));
   }
 
-  /**
-   * Joins and returns the listed groups that are marked for everyone, or that the user's earlier
-   * key was in. The application must call this; the client never does.
-   */
+  /// Joins and returns the listed groups that are marked for everyone, or that the user's earlier
+  /// key was in. The application must call this; the client never does.
   public Future<List<GroupListing>> autoJoin() {
     return procedures.call(listed::autoJoin);
   }
 
-  /**
-   * Sets whether new members join a listed group automatically. Admins only, and for at most 16
-   * groups.
-   */
+  /// Sets whether new members join a listed group automatically. Admins only, and for at most 16
+  /// groups.
   public Future<Receipt> setForEveryone(Hash group, boolean isOn) {
     return procedures.call(() -> listed.setForEveryone(group, isOn));
   }
 
-  /**
-   * Removes a person or a node, who can then return only by {@link #add}. Ends the links that
-   * replace their key, and those that they created or joined by, except an approval link that they
-   * joined by; people invited by those links stay. Removing a node also removes the other nodes
-   * that joined by its link. If the key has been replaced, its successors are removed too. May fail
-   * with {@link ManyJoinsException}.
-   */
+  /// Removes a person or a node, who can then return only by [#add]. Ends the links that replace
+  /// their key, and those that they created or joined by, except an approval link that they joined
+  /// by; people invited by those links stay. Removing a node also removes the other nodes that
+  /// joined by its link. If the key has been replaced, its successors are removed too. May fail
+  /// with [ManyJoinsException].
   public Future<Receipt> remove(Address address) {
     return procedures.call(() -> removal(address).withLink());
   }
 
-  /**
-   * Like {@link #remove}, but keeps the links by which a person could return, and all other nodes.
-   */
+  /// Like [#remove], but keeps the links by which a person could return, and all other nodes.
   public Future<Receipt> removeAlone(Address address) {
     return procedures.call(() -> removal(address).alone());
   }
 
-  /**
-   * Returns what {@link #remove} would also remove: the links by which a person could return, or
-   * the nodes that share a node's link.
-   */
+  /// Returns what [#remove] would also remove: the links by which a person could return, or the
+  /// nodes that share a node's link.
   public Future<List<Address>> alsoRemoved(Address address) {
     return procedures.call(() -> removal(address).alsoRemoved());
   }
@@ -304,41 +282,33 @@ public final class NetworkClient {
     return new Removal(client, lists.requireNetwork(), address);
   }
 
-  /**
-   * Replaces a lost or stolen key. Admins only. Removes the old key and its successors, which a
-   * thief may have created, and returns a link. This user vouches that whoever joins by it is the
-   * same person. For an admin's key, the link is like that of {@link LinkClient#forAdmin}. Use
-   * {@link #invitedBy} to find whom a thief may have invited.
-   */
+  /// Replaces a lost or stolen key. Admins only. Removes the old key and its successors, which a
+  /// thief may have created, and returns a link. This user vouches that whoever joins by it is the
+  /// same person. For an admin's key, the link is like that of [LinkClient#forAdmin]. Use
+  /// [#invitedBy] to find whom a thief may have invited.
   public Future<NewLink> replace(Address old) {
     return procedures.call(() -> removal(old).replace());
   }
 
-  /** Returns the current members who are direct or indirect successors of a key. */
+  /// Returns the current members who are direct or indirect successors of a key.
   public Future<Set<Address>> successorsOf(Address old) {
     return procedures.call(() -> removal(old).successors());
   }
 
-  /**
-   * Fetches the verified leaves that name a successor, some of which the roster's op list may omit.
-   */
+  /// Fetches the verified leaves that name a successor, some of which the roster's op list may
+  /// omit.
   public Future<List<MemberOp>> leavesWithSuccessor(Hash network) {
     return procedures.call(() -> lists.successors(network));
   }
 
-  /**
-   * Returns the current keys of the people whom an admin, a node or a link has admitted, except the
-   * user.
-   */
+  /// Returns the current keys of the people whom an admin, a node or a link has admitted, except
+  /// the user.
   public Future<List<Address>> invitedBy(Address address) {
     return procedures.call(() -> removal(address).invitees());
   }
 
-  /**
-   * Removes a person, node or link, and the people of {@link #invitedBy}, whom it returns. Like
-   * {@link #remove}, it revokes a link that replaces the person's key, so call {@link #replace}
-   * afterwards.
-   */
+  /// Removes a person, node or link, and the people of [#invitedBy], whom it returns. Like
+  /// [#remove], it revokes a link that replaces the person's key, so call [#replace] afterwards.
   public Future<List<Address>> removeInvitees(Address address) {
     return procedures.call(() -> removal(address).removeInvitees());
   }
@@ -347,10 +317,8 @@ public final class NetworkClient {
     return send(_ -> Change.title(name));
   }
 
-  /**
-   * Changes the settings. The op has only those that differ from {@link Network#settings}, so it
-   * does not undo what another admin changes at the same time.
-   */
+  /// Changes the settings. The op has only those that differ from [Network#settings], so it does
+  /// not undo what another admin changes at the same time.
   public Future<Receipt> configure(NetworkSettings settings) {
     return send(network -> Change.configure(difference(network.settings(), settings)));
   }
@@ -366,7 +334,7 @@ public final class NetworkClient {
     return terms;
   }
 
-  /** Returns the values of the settings in the order of {@link NetworkSettings#TERMS}. */
+  /// Returns the values of the settings in the order of [NetworkSettings#TERMS].
   private static long[] values(NetworkSettings it) {
     return new long[] {it.messageDays(), it.fileDays(), it.quota(), it.largestFile()};
   }
@@ -378,21 +346,17 @@ public final class NetworkClient {
     });
   }
 
-  /**
-   * Returns the node's storage usage by author. Admins and the node's operators only.
-   *
-   * @param authors how many of the largest authors to list, at most 10 000
-   */
+  /// Returns the node's storage usage by author. Admins and the node's operators only.
+  ///
+  /// @param authors how many of the largest authors to list, at most 10 000
   public Future<StorageUsage> storage(int authors) {
     return client.requests().get("/network/storage?limit=" + authors, NetworkResponses::storage);
   }
 
-  /**
-   * Makes all nodes delete and reject records. Devices hide and then erase their copies in groups,
-   * and keep those in dialogs. A large purge needs several ops, and returns the receipt of the
-   * first. Purging an author also covers up to 9 000 groups that the author has created and no
-   * other member has used.
-   */
+  /// Makes all nodes delete and reject records. Devices hide and then erase their copies in groups,
+  /// and keep those in dialogs. A large purge needs several ops, and returns the receipt of the
+  /// first. Purging an author also covers up to 9 000 groups that the author has created and no
+  /// other member has used.
   public Future<Receipt> purge(Purge purge) {
     if (purge.isEmpty()) {
       return Future.failedFuture(new MalformedException("a purge must name something"));
@@ -405,19 +369,15 @@ public final class NetworkClient {
     });
   }
 
-  /**
-   * Returns what {@link #removeWithData} should purge: the records of a person's later and earlier
-   * keys, and the listed groups that these keys have created. Show it to the admin first, since
-   * only the node vouches for a group's creator, and a successor may be a thief.
-   */
+  /// Returns what [#removeWithData] should purge: the records of a person's later and earlier keys,
+  /// and the listed groups that these keys have created. Show it to the admin first, since only the
+  /// node vouches for a group's creator, and a successor may be a thief.
   public Future<Purge> dataOf(Address person) {
     return procedures.call(() -> removal(person).data());
   }
 
-  /**
-   * Removes a person and all successors, and purges the result of {@link #dataOf}. It also works
-   * for a former member, so it can be repeated after a failure.
-   */
+  /// Removes a person and all successors, and purges the result of [#dataOf]. It also works for a
+  /// former member, so it can be repeated after a failure.
   public Future<Receipt> removeWithData(Address person, Purge data) {
     return procedures.call(() -> {
       removal(person).withSuccessors();
@@ -425,10 +385,8 @@ public final class NetworkClient {
     });
   }
 
-  /**
-   * Leaves the network, and makes all nodes delete the user's messages, files and identity, also
-   * under earlier keys. An admin can {@link #undo} the deletion for seven days.
-   */
+  /// Leaves the network, and makes all nodes delete the user's messages, files and identity, also
+  /// under earlier keys. An admin can [#undo] the deletion for seven days.
   public Future<Receipt> deleteAccount() {
     return send(network -> {
       if (client.address().equals(network.root())) {
@@ -438,7 +396,7 @@ public final class NetworkClient {
     });
   }
 
-  /** Returns the purges and account deletions that are in force, oldest first. */
+  /// Returns the purges and account deletions that are in force, oldest first.
   public Future<List<SignedPurge>> purges() {
     return procedures.call(() -> {
       List<MemberOp> ops = lists.rosterOps(lists.requireNetwork().id());
@@ -447,10 +405,8 @@ public final class NetworkClient {
     });
   }
 
-  /**
-   * Cancels some of the {@link #purges}. Admins only. Nodes restore what they have deleted in the
-   * last seven days. Nobody becomes a member again.
-   */
+  /// Cancels some of the [#purges]. Admins only. Nodes restore what they have deleted in the last
+  /// seven days. Nobody becomes a member again.
   public Future<Receipt> undo(List<Hash> ids) {
     List<Hash> copy = List.copyOf(ids);
     return procedures.call(() -> {

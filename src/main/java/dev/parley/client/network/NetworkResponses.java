@@ -23,7 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the node's responses about links and the network. */
+/// Parses the node's responses about links and the network.
 final class NetworkResponses {
 
   private NetworkResponses() {}
@@ -40,7 +40,7 @@ final class NetworkResponses {
             json.getBoolean("approval", false));
   }
 
-  /** The field {@code inviter}, with a verified name. */
+  /// The field `inviter`, with a verified name.
   static @Nullable Inviter inviter(JsonObject answer) {
     JsonObject json = answer.getJsonObject("inviter");
     if (json == null) {
@@ -50,7 +50,7 @@ final class NetworkResponses {
     return new Inviter(address, verifiedName(json.getJsonObject("identity"), address));
   }
 
-  /** The lost account that a link's preview names, with a verified name. */
+  /// The lost account that a link's preview names, with a verified name.
   static LinkPreview.@Nullable LostAccount lostAccount(JsonObject answer) {
     Address address = replaces(answer);
     return address == null
@@ -63,7 +63,7 @@ final class NetworkResponses {
     return name(identity == null ? null : ResponseReader.identity(identity, owner));
   }
 
-  /** The name in an identity; empty if it has none, or is null. */
+  /// The name in an identity; empty if it has none, or is null.
   static String name(@Nullable Identity identity) {
     return identity == null
         ? ""
@@ -80,7 +80,7 @@ final class NetworkResponses {
         : objects(answer, "nodes").stream().map(NetworkResponses::node).toList();
   }
 
-  /** The nodes that an open node names in {@code GET /node}. Only their URL and id are known. */
+  /// The nodes that an open node names in `GET /node`. Only their URL and id are known.
   static List<NetworkNode> otherNodes(JsonObject status) {
     return status.getValue("other_nodes") == null
         ? List.of()
@@ -112,10 +112,8 @@ final class NetworkResponses {
         number(json, "last_seen", 0));
   }
 
-  /**
-   * Parses a node's URL, ignoring an invalid one, so that one bad identity does not make the whole
-   * response unreadable.
-   */
+  /// Parses a node's URL, ignoring an invalid one, so that one bad identity does not make the whole
+  /// response unreadable.
   private static @Nullable URI url(@Nullable String text) {
     try {
       URI url = new URI(text == null ? "" : text);
@@ -158,10 +156,8 @@ final class NetworkResponses {
         JsonFields.constant(GroupListing.State.class, text(json, "state"), "state"));
   }
 
-  /**
-   * Parses a creator's groups. The ids are recomputed locally, so a node cannot list another key's
-   * group.
-   */
+  /// Parses a creator's groups. The ids are recomputed locally, so a node cannot list another key's
+  /// group.
   static List<Hash> groupsOf(JsonObject json, Address creator) {
     return objects(json, "groups").stream()
         .map(item ->
@@ -227,7 +223,7 @@ final class NetworkResponses {
     return json.getValue(field) == null ? List.of() : JsonFields.texts(json, field);
   }
 
-  /** Returns the lost key that a link replaces. */
+  /// Returns the lost key that a link replaces.
   private static @Nullable Address replaces(JsonObject json) {
     return json.containsKey("replaces") ? address(json, "replaces") : null;
   }

@@ -1,6 +1,6 @@
 package dev.parley.client.network;
 
-/** The request needs a private network, but the node is local or open. */
+/// The request needs a private network, but the node is local or open.
 public final class NotPrivateException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

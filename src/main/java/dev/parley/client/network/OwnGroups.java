@@ -10,7 +10,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
 
-/** The user's groups and channels, as the node lists them. */
+/// The user's groups and channels, as the node lists them.
 public final class OwnGroups {
 
   private final ParleyClientImpl client;
@@ -21,15 +21,13 @@ public final class OwnGroups {
     this.lists = new ListReader(client);
   }
 
-  /** Lists the user's groups, including those not accepted yet. */
+  /// Lists the user's groups, including those not accepted yet.
   public Future<List<Conversation>> all() {
     return client.procedures().call(lists::groups);
   }
 
-  /**
-   * Lists the user's closed groups. Listed groups are omitted, since their node removes former
-   * network members itself.
-   */
+  /// Lists the user's closed groups. Listed groups are omitted, since their node removes former
+  /// network members itself.
   public Future<List<Conversation>> closed() {
     return client.procedures().call(this::findClosed);
   }
@@ -39,9 +37,7 @@ public final class OwnGroups {
     return lists.groups().stream().filter(group -> !listed.contains(group.chat())).toList();
   }
 
-  /**
-   * Returns which of some people are members of a group; empty unless the user is an admin there.
-   */
+  /// Returns which of some people are members of a group; empty unless the user is an admin there.
   public Future<List<Address>> removable(Hash group, Set<Address> people) {
     return client.procedures().call(() -> findRemovable(group, people));
   }

@@ -12,18 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The records that all nodes of a network are to delete.
- *
- * @param messages message ids. Their files stay, unless each {@link #idOfFile} is included.
- * @param chats whole chats, including their ops
- * @param authors keys whose records up to now are deleted
- * @param strangers whether to delete the records of all keys that were never in the network
- */
+/// The records that all nodes of a network are to delete.
+///
+/// @param messages message ids. Their files stay, unless each [#idOfFile] is included.
+/// @param chats whole chats, including their ops
+/// @param authors keys whose records up to now are deleted
+/// @param strangers whether to delete the records of all keys that were never in the network
 public record Purge(
     List<Hash> messages, List<Hash> chats, List<Address> authors, boolean strangers) {
 
-  /** The type and the length before the value of a term. */
+  /// The type and the length before the value of a term.
   private static final int TERM_HEAD = 3;
 
   public Purge {
@@ -32,7 +30,7 @@ public record Purge(
     authors = List.copyOf(authors);
   }
 
-  /** The id by which a purge names a file of a message. */
+  /// The id by which a purge names a file of a message.
   public static Hash idOfFile(Address author, Hash fileId) {
     return new FileRef(author, fileId).purgeId();
   }
@@ -46,7 +44,7 @@ public record Purge(
     return new Purge(messages, all, authors, strangers);
   }
 
-  /** Splits the purge into the terms of as many ops as its size requires. */
+  /// Splits the purge into the terms of as many ops as its size requires.
   List<Terms> split() {
     List<Terms> ops = new ArrayList<>();
     split(Term.RECORDS, messages, ops);
@@ -58,7 +56,7 @@ public record Purge(
     return ops;
   }
 
-  /** Returns the terms of the ops that cancel some purges or account deletions. */
+  /// Returns the terms of the ops that cancel some purges or account deletions.
   static List<Terms> cancelling(List<Hash> ids) {
     List<Terms> ops = new ArrayList<>();
     split(Term.CANCELS, ids, ops);

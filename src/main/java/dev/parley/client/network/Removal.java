@@ -40,17 +40,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Removes a person, a node or a link from the roster, and cascades to related links, nodes and
- * invitees.
- */
+/// Removes a person, a node or a link from the roster, and cascades to related links, nodes and
+/// invitees.
 final class Removal {
   private static final int ROUNDS = 3;
 
-  /**
-   * Up to this many invitees are removed individually. More are treated as a flood, and their joins
-   * are invalidated.
-   */
+  /// Up to this many invitees are removed individually. More are treated as a flood, and their
+  /// joins are invalidated.
   private static final int FEW = 100;
 
   private final ParleyClientImpl client;
@@ -60,7 +56,7 @@ final class Removal {
   private final LinkRevoker revoker;
   private final OpSender sender;
 
-  /** The ops of the roster that were read so far. A later step downloads only the new ones. */
+  /// The ops of the roster that were read so far. A later step downloads only the new ones.
   private History read = History.NONE;
 
   Removal(ParleyClientImpl client, Network network, Address target) {
@@ -72,10 +68,8 @@ final class Removal {
     this.sender = client.groups().sender();
   }
 
-  /**
-   * Removes only the target and its successors. A node's link is revoked too, since the node still
-   * has the link's key.
-   */
+  /// Removes only the target and its successors. A node's link is revoked too, since the node still
+  /// has the link's key.
   Receipt alone() {
     if (network.hasNode(target)) {
       revokeOwnLinks();
@@ -113,10 +107,8 @@ final class Removal {
     ownLinks().forEach(link -> revoker.revoke(link, false));
   }
 
-  /**
-   * Returns the links by which the target could rejoin without approval. Empty if the user is
-   * leaving.
-   */
+  /// Returns the links by which the target could rejoin without approval. Empty if the user is
+  /// leaving.
   private List<Link> ownLinks() {
     if (network.hasNode(target)) {
       List<Address> used = orNoneIfFlooded(() -> linksOfNode(GroupState.of(rosterOps())));
@@ -137,10 +129,8 @@ final class Removal {
     return links(isKnown.and(link -> link.state() == Link.State.LIVE && !link.needsApproval()));
   }
 
-  /**
-   * Returns the nodes admitted only through the target node's links, whose joins the target may
-   * have signed.
-   */
+  /// Returns the nodes admitted only through the target node's links, whose joins the target may
+  /// have signed.
   private List<Address> otherNodes() {
     return network.hasNode(target)
         ? orNoneIfFlooded(() -> otherNodes(GroupState.of(rosterOps())))
@@ -170,7 +160,7 @@ final class Removal {
         .toList();
   }
 
-  /** Returns the target's successors that are current members. */
+  /// Returns the target's successors that are current members.
   Set<Address> successors() {
     return lists.membersAmong(network.id(), keyChanges().followers(List.of(target)));
   }
@@ -179,7 +169,7 @@ final class Removal {
     return KeyChanges.of(orNoneIfFlooded(this::rosterOps));
   }
 
-  /** Removes the target and all its successors, and creates a replacement link for its owner. */
+  /// Removes the target and all its successors, and creates a replacement link for its owner.
   NewLink replace() {
     if (target.equals(network.root()) || isSelf()) {
       throw new RefusedException(
@@ -196,9 +186,7 @@ final class Removal {
     return new LinkCreator(client, lists).forPerson(network, LinkOptions.PERSON, all);
   }
 
-  /**
-   * Returns the records of all the target's keys, and the listed groups that these have created.
-   */
+  /// Returns the records of all the target's keys, and the listed groups that these have created.
   Purge data() {
     KeyChanges changes = KeyChanges.of(rosterOps());
     if (target.equals(network.root()) || isSelf()) {
@@ -221,16 +209,14 @@ final class Removal {
     return new Purge(List.of(), groups, keys, false);
   }
 
-  /** Removes the target and all its successors, unless they are out already. */
+  /// Removes the target and all its successors, unless they are out already.
   void withSuccessors() {
     revokeOwnLinks();
     lockOut();
   }
 
-  /**
-   * Removes the target and its successors until none is left, since the thief of an admin's key can
-   * race the removal with another replacement.
-   */
+  /// Removes the target and its successors until none is left, since the thief of an admin's key
+  /// can race the removal with another replacement.
   private KeyChanges lockOut() {
     for (int round = 0; ; round++) {
       List<MemberOp> ops = rosterOps();
@@ -253,7 +239,7 @@ final class Removal {
     return withFollowers(List.of(target), changes).filter(changes::isListed).toList();
   }
 
-  /** Returns some keys and their successors, except the user's key and the root key. */
+  /// Returns some keys and their successors, except the user's key and the root key.
   private Stream<Address> withFollowers(Collection<Address> keys, KeyChanges changes) {
     return changes
         .withFollowers(keys)
@@ -275,7 +261,7 @@ final class Removal {
     }
   }
 
-  /** Returns the people whom the target has admitted, including their successor keys. */
+  /// Returns the people whom the target has admitted, including their successor keys.
   List<Address> invitees() {
     List<MemberOp> ops = rosterOps();
     GroupState roster = GroupState.of(ops);
@@ -304,21 +290,17 @@ final class Removal {
         .toList();
   }
 
-  /**
-   * Returns the grants that admitted a user, ignoring redundant adds of an existing member.
-   * Includes the first add, since a role change replaces a member's origin.
-   */
+  /// Returns the grants that admitted a user, ignoring redundant adds of an existing member.
+  /// Includes the first add, since a role change replaces a member's origin.
   private static List<Grant> entries(Membership user) {
     return user.isMember() ? List.of(user.grants().getFirst(), user.origin()) : user.grants();
   }
 
-  /**
-   * Removes the target and its invitees. A few are removed individually, since only that stops them
-   * from rejoining. A flood of joins is invalidated instead, at a cost independent of its size. The
-   * roster is read first, since unauthorized joins no longer show who invited whom.
-   *
-   * @return the people who were removed with the target
-   */
+  /// Removes the target and its invitees. A few are removed individually, since only that stops
+  /// them from rejoining. A flood of joins is invalidated instead, at a cost independent of its
+  /// size. The roster is read first, since unauthorized joins no longer show who invited whom.
+  ///
+  /// @return the people who were removed with the target
   List<Address> removeInvitees() {
     Optional<List<Address>> found = unlessFlooded(this::invitees);
     Set<Address> people = new LinkedHashSet<>(found.orElse(List.of()));
@@ -340,10 +322,8 @@ final class Removal {
     return List.copyOf(people);
   }
 
-  /**
-   * Removes the invitees of the target link from the network, and invalidates all its joins in its
-   * group.
-   */
+  /// Removes the invitees of the target link from the network, and invalidates all its joins in its
+  /// group.
   void removeInvitees(Link link) {
     revoker.revokeIn(link.chat().equals(network.id()) ? link.group() : link.chat(), link, true);
     removeInvitees();
@@ -368,10 +348,8 @@ final class Removal {
     return List.of(link.address(), link.maker(), link.author()).contains(target);
   }
 
-  /**
-   * Removes a node by an op that references only the heads. Revoke the node's link first, so that
-   * the heads descend from its join.
-   */
+  /// Removes a node by an op that references only the heads. Revoke the node's link first, so that
+  /// the heads descend from its join.
   private void invalidateNode(Address node) {
     await(sender.send(network.id(), Change.remove(node, Role.NODE), new Parents.HeadsOnly()));
     if (lists.requireNetwork().hasNode(node)) {
@@ -392,10 +370,8 @@ final class Removal {
     return unlessFlooded(read).orElse(List.of());
   }
 
-  /**
-   * Runs a read, and returns empty if the roster is too flooded to read, so that the flooding node
-   * can still be removed.
-   */
+  /// Runs a read, and returns empty if the roster is too flooded to read, so that the flooding node
+  /// can still be removed.
   private static <T> Optional<T> unlessFlooded(Supplier<T> read) {
     try {
       return Optional.of(read.get());

@@ -19,16 +19,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A purge or an account deletion in the roster.
- *
- * @param id the id of the op, by which an admin can undo it
- * @param by the admin, or the user who has deleted her account
- * @param ts the signed time
- */
+/// A purge or an account deletion in the roster.
+///
+/// @param id the id of the op, by which an admin can undo it
+/// @param by the admin, or the user who has deleted her account
+/// @param ts the signed time
 public record SignedPurge(Hash id, Address by, long ts, boolean isAccountDeletion, Purge scope) {
 
-  /** Returns the purges and account deletions that are in force, ordered by signed time. */
+  /// Returns the purges and account deletions that are in force, ordered by signed time.
   public static List<SignedPurge> inForce(
       List<MemberOp> ops, GroupState state, KeyChanges changes) {
     List<MemberOp> purges =
@@ -81,7 +79,7 @@ public record SignedPurge(Hash id, Address by, long ts, boolean isAccountDeletio
         new Purge(List.of(), List.of(), keys, false));
   }
 
-  /** Returns the last signed time at which the records of {@link Purge#authors} are covered. */
+  /// Returns the last signed time at which the records of [Purge#authors] are covered.
   public long until() {
     return isAccountDeletion ? ts + Limits.DELETION_MARGIN_MS : ts;
   }

@@ -1,4 +1,4 @@
-/** Invite links, and the administration of a private network. */
+/// Invite links, and the administration of a private network.
 @NullMarked
 package dev.parley.client.network;
 

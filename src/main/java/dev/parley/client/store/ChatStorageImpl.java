@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Implements {@link ChatStorage}, and adds the methods that only Parley itself uses. */
+/// Implements [ChatStorage], and adds the methods that only Parley itself uses.
 public final class ChatStorageImpl implements ChatStorage {
 
   private static final long MAX_FILE_BYTES = 1_024L * 1_024 * 1_024;
@@ -46,16 +46,14 @@ public final class ChatStorageImpl implements ChatStorage {
     return new ChatStorageImpl(database, MAX_MEMORY_BYTES, keys -> keys);
   }
 
-  /** Returns the implementation of a storage that a stable factory has created. */
+  /// Returns the implementation of a storage that a stable factory has created.
   public static ChatStorageImpl of(ChatStorage storage) {
     return (ChatStorageImpl) storage;
   }
 
-  /**
-   * The storage in {@code FILE.db} beside a key file.
-   *
-   * @param watchKeys wraps the store that has the user's secret
-   */
+  /// The storage in `FILE.db` beside a key file.
+  ///
+  /// @param watchKeys wraps the store that has the user's secret
   public static ChatStorageImpl beside(
       Path keyFile, SigningKey key, UnaryOperator<DeviceStore> watchKeys) {
     return at(fileBeside(keyFile), key, watchKeys);
@@ -71,18 +69,18 @@ public final class ChatStorageImpl implements ChatStorage {
     return keyFile.toAbsolutePath().resolveSibling(keyFile.getFileName() + ".db");
   }
 
-  /** The files that a storage may have beside a key file. */
+  /// The files that a storage may have beside a key file.
   public static List<Path> filesBeside(Path keyFile) {
     Path file = fileBeside(keyFile);
     return List.of(file.resolveSibling(file.getFileName() + "-journal"), file);
   }
 
-  /** Whether the storage is a file, which outlives the process. */
+  /// Whether the storage is a file, which outlives the process.
   public boolean isPersistent() {
     return database.isPersistent();
   }
 
-  /** The user's secret, the identities of others, and the keys of chats. */
+  /// The user's secret, the identities of others, and the keys of chats.
   public DeviceStore keys() {
     return keys;
   }
@@ -91,12 +89,12 @@ public final class ChatStorageImpl implements ChatStorage {
     return new GroupCache(groups.document(""));
   }
 
-  /** Returns the settings synced between the user's devices, such as contacts and blocks. */
+  /// Returns the settings synced between the user's devices, such as contacts and blocks.
   public DeviceMap shared() {
     return shared;
   }
 
-  /** Returns a named document that is private to one component, such as the failover list. */
+  /// Returns a named document that is private to one component, such as the failover list.
   public DeviceStore document(String name) {
     return device.document(name);
   }
@@ -125,12 +123,12 @@ public final class ChatStorageImpl implements ChatStorage {
     return new Coverage(device.document("coverage"));
   }
 
-  /** Runs work in one transaction. To avoid deadlocks, the work must not take any other lock. */
+  /// Runs work in one transaction. To avoid deadlocks, the work must not take any other lock.
   public <T> T write(Supplier<T> work) {
     return database.write(work);
   }
 
-  /** Closes the file until it is needed again, so that it can be moved. */
+  /// Closes the file until it is needed again, so that it can be moved.
   public void release() {
     database.release();
   }

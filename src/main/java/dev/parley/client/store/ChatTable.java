@@ -5,7 +5,7 @@ import dev.parley.protocol.Bytes;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Persists the {@link StoredChat} metadata of each known chat. */
+/// Persists the [StoredChat] metadata of each known chat.
 public final class ChatTable {
 
   private final Folder folder;
@@ -18,12 +18,12 @@ public final class ChatTable {
     return folder.all().stream().map(StoredChat::decode).toList();
   }
 
-  /** Returns a chat's metadata, or defaults if none is stored. */
+  /// Returns a chat's metadata, or defaults if none is stored.
   public StoredChat get(Recipient chat) {
     return decode(chat, folder.get(key(chat)));
   }
 
-  /** Updates a chat's metadata, creating it if necessary. */
+  /// Updates a chat's metadata, creating it if necessary.
   public void update(Recipient chat, Consumer<StoredChat> change) {
     folder.update(
         key(chat),

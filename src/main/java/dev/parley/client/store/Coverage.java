@@ -15,10 +15,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Persists the progress of the history backfill, and the periods for which the device has all
- * messages.
- */
+/// Persists the progress of the history backfill, and the periods for which the device has all
+/// messages.
 public final class Coverage {
 
   public static final int MAX_PERIODS = 64;
@@ -37,9 +35,7 @@ public final class Coverage {
     this.store = store;
   }
 
-  /**
-   * @param reachedMs earlier messages may not be fetched yet; 0 if all chats are complete
-   */
+  /// @param reachedMs earlier messages may not be fetched yet; 0 if all chats are complete
   public FetchProgress setProgress(int done, int chats, long reachedMs, long listedMs) {
     return progress(
         change(state -> {

@@ -30,29 +30,25 @@ import org.slf4j.LoggerFactory;
 import org.sqlite.JDBC;
 import org.sqlite.SQLiteErrorCode;
 
-/**
- * One connection to SQLite, which is opened when it is first needed. Thread-safe, and several
- * processes may use the same file.
- *
- * <p>SQLite overwrites what is deleted. It uses a rollback journal, because a write-ahead log would
- * keep copies of erased rows. A crash or a full disk undoes the running transaction, and nothing
- * else.
- */
+/// One connection to SQLite, which is opened when it is first needed. Thread-safe, and several
+/// processes may use the same file.
+///
+/// SQLite overwrites what is deleted. It uses a rollback journal, because a write-ahead log would
+/// keep copies of erased rows. A crash or a full disk undoes the running transaction, and nothing
+/// else.
 final class DeviceDatabase {
 
   private static final int FORMAT = 1;
   private static final int BUSY_TIMEOUT_MS = 60_000;
 
-  /** Frees the native memory of a database that nobody has closed. */
+  /// Frees the native memory of a database that nobody has closed.
   private static final Cleaner CLEANER = Cleaner.create();
 
-  /** The id of the {@code documents} row that is used to verify the encryption key. */
+  /// The id of the `documents` row that is used to verify the encryption key.
   private static final long KEY_CHECK = 0;
 
-  /**
-   * The schema. Chats, ids and authors are stored as {@linkplain RowCipher#tag keyed hashes}, and
-   * all content is encrypted.
-   */
+  /// The schema. Chats, ids and authors are stored as [keyed hashes][RowCipher#tag], and all
+  /// content is encrypted.
   private static final String SCHEMA =
       """
       CREATE TABLE documents (
@@ -93,7 +89,7 @@ final class DeviceDatabase {
 
   final RowCipher cipher;
 
-  /** The database file, or null for an in-memory database. */
+  /// The database file, or null for an in-memory database.
   private final @Nullable Path file;
 
   private final Map<String, PreparedStatement> statements = new HashMap<>();
@@ -106,10 +102,8 @@ final class DeviceDatabase {
     this.cipher = cipher;
   }
 
-  /**
-   * Runs work in a write transaction, or joins the enclosing one. To avoid deadlocks, the work must
-   * not take any other lock.
-   */
+  /// Runs work in a write transaction, or joins the enclosing one. To avoid deadlocks, the work
+  /// must not take any other lock.
   <T> T write(Supplier<T> work) {
     return transaction("BEGIN IMMEDIATE", work);
   }
@@ -121,7 +115,7 @@ final class DeviceDatabase {
     });
   }
 
-  /** Runs work in a read transaction, which sees a consistent snapshot. */
+  /// Runs work in a read transaction, which sees a consistent snapshot.
   <T extends @Nullable Object> T read(Supplier<T> work) {
     return transaction("BEGIN", work);
   }
@@ -152,7 +146,7 @@ final class DeviceDatabase {
     }
   }
 
-  /** Returns the number of changed rows. */
+  /// Returns the number of changed rows.
   synchronized int update(String sql, @Nullable Object... values) {
     try {
       return prepare(sql, values).executeUpdate();
@@ -161,7 +155,7 @@ final class DeviceDatabase {
     }
   }
 
-  /** The rows of a result, without those for which the reader returns null. */
+  /// The rows of a result, without those for which the reader returns null.
   synchronized <T> List<T> query(String sql, RowReader<T> reader, @Nullable Object... values) {
     try (ResultSet rows = prepare(sql, values).executeQuery()) {
       List<T> all = new ArrayList<>();
@@ -174,12 +168,12 @@ final class DeviceDatabase {
     }
   }
 
-  /** The first column of the first row; 0 if there is none. */
+  /// The first column of the first row; 0 if there is none.
   long number(String sql, @Nullable Object... values) {
     return query(sql, row -> row.getLong(1), values).stream().findFirst().orElse(0L);
   }
 
-  /** Returns the size of the database in bytes, excluding free pages. */
+  /// Returns the size of the database in bytes, excluding free pages.
   long size() {
     return (number("PRAGMA page_count") - number("PRAGMA freelist_count"))
         * number("PRAGMA page_size");
@@ -225,10 +219,8 @@ final class DeviceDatabase {
     }
   }
 
-  /**
-   * Creates the database file with owner-only permissions, which SQLite also applies to its
-   * journal.
-   */
+  /// Creates the database file with owner-only permissions, which SQLite also applies to its
+  /// journal.
   private static Path created(Path file) {
     try {
       if (Files.notExists(file)) {
@@ -242,7 +234,7 @@ final class DeviceDatabase {
     return file;
   }
 
-  /** Creates the schema, unless another process has won the race. */
+  /// Creates the schema, unless another process has won the race.
   private void create() {
     if (number("PRAGMA user_version") == 0) {
       Stream.of(SCHEMA.split(";")).forEach(this::update);
@@ -272,10 +264,8 @@ final class DeviceDatabase {
     }
   }
 
-  /**
-   * Wraps a failure, and evicts the statement from the cache, since the driver has closed it. A
-   * rejected row is no {@link StorageException}, since the database still accepts others.
-   */
+  /// Wraps a failure, and evicts the statement from the cache, since the driver has closed it. A
+  /// rejected row is no [StorageException], since the database still accepts others.
   private RuntimeException failed(String sql, SQLException cause) {
     statements.remove(sql);
     return switch (SQLiteErrorCode.getErrorCode(cause.getErrorCode())) {
@@ -307,7 +297,7 @@ final class DeviceDatabase {
     return file != null;
   }
 
-  /** Closes the file until it is needed again. An in-memory database stays open. */
+  /// Closes the file until it is needed again. An in-memory database stays open.
   synchronized void release() {
     if (file != null) {
       disconnect();

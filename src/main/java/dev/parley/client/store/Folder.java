@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
-/** Documents of one kind. A document is an encrypted value that is read and written as a whole. */
+/// Documents of one kind. A document is an encrypted value that is read and written as a whole.
 final class Folder {
 
   private static final int MAX_DOCUMENT_BYTES = 64 * 1024 * 1024;
@@ -24,18 +24,16 @@ final class Folder {
   private final long tag;
   private final long maxBytes;
 
-  /** A cache entry: a document's last read ciphertext and its plaintext. */
+  /// A cache entry: a document's last read ciphertext and its plaintext.
   private record Decrypted(byte[] sealed, Bytes content) {}
 
-  /** A folder from which nothing is evicted. */
+  /// A folder from which nothing is evicted.
   Folder(DeviceDatabase database, String name) {
     this(database, name, Long.MAX_VALUE);
   }
 
-  /**
-   * @param maxBytes the size above which the largest documents are evicted, so that a stranger's
-   *     huge document displaces no others
-   */
+  /// @param maxBytes the size above which the largest documents are evicted, so that a stranger's
+  ///   huge document displaces no others
   Folder(DeviceDatabase database, String name, long maxBytes) {
     this.database = database;
     this.name = utf8(name);
@@ -43,14 +41,12 @@ final class Folder {
     this.maxBytes = maxBytes;
   }
 
-  /** Returns a document's content, which is empty if it does not exist. */
+  /// Returns a document's content, which is empty if it does not exist.
   Bytes get(Bytes key) {
     return get(key, new AtomicReference<>());
   }
 
-  /**
-   * Reads the row each time, since another process may write, but decrypts it only if it is new.
-   */
+  /// Reads the row each time, since another process may write, but decrypts it only if it is new.
   private Bytes get(Bytes key, AtomicReference<Decrypted> cache) {
     List<Bytes> found =
         database.query(
@@ -85,7 +81,7 @@ final class Folder {
     }
   }
 
-  /** Changes a document atomically, and returns it. An empty one is deleted. */
+  /// Changes a document atomically, and returns it. An empty one is deleted.
   Bytes update(Bytes key, UnaryOperator<Bytes> change) {
     return database.write(() -> {
       Bytes before = get(key);
@@ -119,7 +115,7 @@ final class Folder {
     }
   }
 
-  /** Returns a document as a {@link DeviceStore}, whose children are stored in this folder too. */
+  /// Returns a document as a [DeviceStore], whose children are stored in this folder too.
   DeviceStore document(String path) {
     return new DeviceStore() {
       private final AtomicReference<Decrypted> cache = new AtomicReference<>();

@@ -11,17 +11,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * A stored message, joined with its repeats and its changes.
- *
- * @param posted the input to the display rules. Merged attempts have the position of the earliest,
- *     and the text and timer of the longest-lived.
- * @param attempts the rows that it consists of, earliest first; see {@link Repeats}
- * @param changes its reactions, edits and deletes, all retargeted to the id of {@code posted}
- */
+/// A stored message, joined with its repeats and its changes.
+///
+/// @param posted the input to the display rules. Merged attempts have the position of the earliest,
+///   and the text and timer of the longest-lived.
+/// @param attempts the rows that it consists of, earliest first; see [Repeats]
+/// @param changes its reactions, edits and deletes, all retargeted to the id of `posted`
 public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Posted> changes) {
 
-  /** Returns the attempt that supplies this message's content. */
+  /// Returns the attempt that supplies this message's content.
   public ReadMessage read() {
     return attempts.stream()
         .filter(one -> one.posted().ts() == posted.ts())
@@ -34,7 +32,7 @@ public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Post
     return attempts.getFirst().position();
   }
 
-  /** Returns the ids of all attempts, any of which other messages may reference. */
+  /// Returns the ids of all attempts, any of which other messages may reference.
   public List<Hash> ids() {
     return Stream.concat(Stream.of(posted.id()), attempts.stream().map(StoredMessage::id))
         .distinct()
@@ -45,12 +43,10 @@ public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Post
     return MessageView.of(posted, ids(), changes, facts, nowMs);
   }
 
-  /**
-   * Merges a row with the other attempts that have the same text.
-   *
-   * @param first the id of the first attempt, which may not be stored
-   * @param candidates the rows that are or reference that attempt, including {@code row}
-   */
+  /// Merges a row with the other attempts that have the same text.
+  ///
+  /// @param first the id of the first attempt, which may not be stored
+  /// @param candidates the rows that are or reference that attempt, including `row`
   static FullMessage of(StoredMessage row, Hash first, List<StoredMessage> candidates) {
     List<StoredMessage> all =
         candidates.stream().sorted(Comparator.comparing(StoredMessage::position)).toList();

@@ -42,19 +42,17 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A device's local message history. The stored state is independent of arrival order: messages are
- * stored whoever wrote them, and are filtered when they are read.
- *
- * <p>A deleted or expired text is erased with its edits and reactions. A tombstone with its id,
- * author and times keeps it from being stored again. The methods block.
- */
+/// A device's local message history. The stored state is independent of arrival order: messages are
+/// stored whoever wrote them, and are filtered when they are read.
+///
+/// A deleted or expired text is erased with its edits and reactions. A tombstone with its id,
+/// author and times keeps it from being stored again. The methods block.
 public final class History {
 
   private static final int BATCH = 500;
   private static final long MAX_AHEAD_MS = Duration.ofDays(30).toMillis();
 
-  /** How many of the newest messages of a kind are searched for a valid one. */
+  /// How many of the newest messages of a kind are searched for a valid one.
   private static final int NEWEST = 64;
 
   private final DeviceDatabase database;
@@ -76,19 +74,15 @@ public final class History {
     this.maxBytes = maxBytes;
   }
 
-  /**
-   * Rejects a timestamp far in the future, since such a message would stay the newest of its chat.
-   */
+  /// Rejects a timestamp far in the future, since such a message would stay the newest of its chat.
   public static boolean mayKeep(long hlc, long nowMs) {
     return Hlc.physicalMs(hlc) <= nowMs + MAX_AHEAD_MS;
   }
 
-  /**
-   * Adds messages of one chat in one transaction, and applies their deletes. Idempotent, except
-   * that a message's HLC timestamp is updated.
-   *
-   * @return whether anything has changed
-   */
+  /// Adds messages of one chat in one transaction, and applies their deletes. Idempotent, except
+  /// that a message's HLC timestamp is updated.
+  ///
+  /// @return whether anything has changed
   public boolean add(Collection<StoredMessage> messages, ChatFacts facts, long nowMs) {
     return database.write(() -> {
       boolean hasChanged = false;
@@ -137,11 +131,9 @@ public final class History {
     return message != known;
   }
 
-  /**
-   * Drops an author's superseded and oldest responses to a target once they exceed the limit. The
-   * result is independent of arrival order, since anything that a dropped response superseded is
-   * older still.
-   */
+  /// Drops an author's superseded and oldest responses to a target once they exceed the limit. The
+  /// result is independent of arrival order, since anything that a dropped response superseded is
+  /// older still.
   private void limitResponses(StoredMessage response) {
     List<StoredMessage> all = rows.responsesIfMoreThan(Responses.MAX_PER_AUTHOR, response);
     List<Posted> latest =
@@ -154,7 +146,7 @@ public final class History {
     all.stream().filter(one -> !kept.contains(one.id())).forEach(this::remove);
   }
 
-  /** Removes the edits of a deleted text that may never arrive, since they reveal its content. */
+  /// Removes the edits of a deleted text that may never arrive, since they reveal its content.
   private void removeDeletedEdits(StoredMessage change, Hash target, ChatFacts facts) {
     Address author = change.posted().author();
     // Skips responses: many votes that arrive before their poll would otherwise take quadratic
@@ -175,7 +167,7 @@ public final class History {
     }
   }
 
-  /** Erases a message if it is deleted or expired, and otherwise schedules its next check. */
+  /// Erases a message if it is deleted or expired, and otherwise schedules its next check.
   private void eraseIfDue(StoredMessage row, ChatFacts facts, long nowMs) {
     FullMessage message = load(row);
     Posted posted = message.posted();
@@ -235,9 +227,7 @@ public final class History {
     signed.remove(message.read().message());
   }
 
-  /**
-   * Erases expired messages, and all other due data that needs no fresh group state from a node.
-   */
+  /// Erases expired messages, and all other due data that needs no fresh group state from a node.
   public void eraseExpired(Address self, Function<Recipient, ChatFacts> factsOf, long nowMs) {
     signed.removeExpired(nowMs);
     Predicate<StoredMessage> isFinal = row -> !awaitsAdmins(row, nowMs);
@@ -254,12 +244,12 @@ public final class History {
     }
   }
 
-  /** Whether some message may have to be erased by a time. */
+  /// Whether some message may have to be erased by a time.
   public boolean hasDue(long nowMs) {
     return database.read(() -> !rows.due(nowMs).isEmpty());
   }
 
-  /** Schedules an erasure check of the texts of a group that some purges may cover. */
+  /// Schedules an erasure check of the texts of a group that some purges may cover.
   public void checkPurged(Hash group, List<Purge> purges, long nowMs) {
     Set<Address> authors =
         purges.stream().flatMap(purge -> purge.authors().stream()).collect(Collectors.toSet());
@@ -276,10 +266,8 @@ public final class History {
     });
   }
 
-  /**
-   * Returns the ids that some users have deleted while they were admins, whether or not that is in
-   * force.
-   */
+  /// Returns the ids that some users have deleted while they were admins, whether or not that is in
+  /// force.
   public List<Hash> takenDownBy(Hash group, Set<Address> users, ChatFacts facts) {
     return rows.authorsAmong(group, users).stream()
         .flatMap(user -> rows.newest(group, Kind.CHANGE, user, Integer.MAX_VALUE).stream())
@@ -291,7 +279,7 @@ public final class History {
         .toList();
   }
 
-  /** The groups with a delete or a purge that is final now, if it is still in force. */
+  /// The groups with a delete or a purge that is final now, if it is still in force.
   public List<Hash> groupsToCheck(long nowMs) {
     return database.read(() ->
         rows.due(nowMs).stream()
@@ -301,15 +289,13 @@ public final class History {
             .toList());
   }
 
-  /** Erases the messages of one of the {@link #groupsToCheck} that were taken down. */
+  /// Erases the messages of one of the [#groupsToCheck] that were taken down.
   public void eraseHidden(Hash group, ChatFacts current, long nowMs) {
     forEachDue(isIn(group), nowMs, row -> eraseIfDue(row, current, nowMs));
   }
 
-  /**
-   * Like {@link #eraseHidden}, but keeps the texts that an admin may have restored, and checks them
-   * again a day later.
-   */
+  /// Like [#eraseHidden], but keeps the texts that an admin may have restored, and checks them
+  /// again a day later.
   public void eraseUnrestorable(Hash group, ChatFacts known, long nowMs) {
     forEachDue(
         isIn(group),
@@ -345,7 +331,7 @@ public final class History {
     }
   }
 
-  /** Erases what the user has deleted with a chat, on any device. */
+  /// Erases what the user has deleted with a chat, on any device.
   public void eraseDeleted(Recipient with, Address self, SharedSettings settings) {
     Hash chat = with.chat(self);
     Position end = new Position(settings.deletedUpTo(with), -1).next();
@@ -367,24 +353,24 @@ public final class History {
     remove(row);
   }
 
-  /** Finds a message by the id of any of its attempts. */
+  /// Finds a message by the id of any of its attempts.
   public @Nullable FullMessage find(Hash chat, Hash id) {
     return database.read(
         () -> Optional.ofNullable(anyAttempt(chat, id)).flatMap(this::tryLoad).orElse(null));
   }
 
-  /** Like {@link #find}, but does not load the message's changes, which may be many. */
+  /// Like [#find], but does not load the message's changes, which may be many.
   public @Nullable FullMessage findUnchanged(Hash chat, Hash id) {
     return database.read(
         () -> Optional.ofNullable(anyAttempt(chat, id)).map(this::withAttempts).orElse(null));
   }
 
-  /** Whether a message is stored, even as undecryptable or as a tombstone. */
+  /// Whether a message is stored, even as undecryptable or as a tombstone.
   public boolean has(Hash chat, Hash id) {
     return had(chat, id, Long.MAX_VALUE);
   }
 
-  /** Whether a message was already stored as of a {@link #lastArrival} value. */
+  /// Whether a message was already stored as of a [#lastArrival] value.
   public boolean had(Hash chat, Hash id, long arrival) {
     return rows.had(chat, id, arrival);
   }
@@ -394,17 +380,15 @@ public final class History {
     return row != null ? row : rows.repeatsOf(chat, id).stream().findFirst().orElse(null);
   }
 
-  /** Returns the changes that target a message, even if that message is not stored. */
+  /// Returns the changes that target a message, even if that message is not stored.
   public List<Posted> changesOf(Hash chat, Hash id) {
     return rows.hasChanges(chat, id)
         ? rows.latestChanges(chat, id).stream().map(StoredMessage::posted).toList()
         : List.of();
   }
 
-  /**
-   * Returns the ids of all the author's edits of a message, including superseded ones, which also
-   * reveal its content.
-   */
+  /// Returns the ids of all the author's edits of a message, including superseded ones, which also
+  /// reveal its content.
   public List<Hash> editsOf(Hash chat, FullMessage message) {
     return message.ids().stream()
         .flatMap(id -> rows.changes(chat, id, message.posted().author()).stream())
@@ -448,7 +432,7 @@ public final class History {
     return new FullMessage(message.posted(), message.attempts(), changes);
   }
 
-  /** Which messages a {@link #scan} visits, and in which order. */
+  /// Which messages a [#scan] visits, and in which order.
   public record Range(Position from, Position before, boolean oldestFirst) {
 
     public static final Range NEWEST_FIRST = new Range(Position.START, Position.END, false);
@@ -473,17 +457,15 @@ public final class History {
     }
   }
 
-  /**
-   * Streams the messages of a range, without changes and with repeats merged. They are read lazily
-   * in growing batches, with no lock held in between.
-   *
-   * @param chat null for all chats
-   */
+  /// Streams the messages of a range, without changes and with repeats merged. They are read lazily
+  /// in growing batches, with no lock held in between.
+  ///
+  /// @param chat null for all chats
   public Stream<FullMessage> scan(@Nullable Hash chat, Range range) {
     return scan(chat, range, _ -> true);
   }
 
-  /** Scans a range for a search. For speed, it skips unchanged messages that fail a prefilter. */
+  /// Scans a range for a search. For speed, it skips unchanged messages that fail a prefilter.
   public Stream<FullMessage> scan(
       @Nullable Hash chat, Range range, Predicate<StoredMessage> mayMatch) {
     Iterator<FullMessage> messages =
@@ -511,7 +493,7 @@ public final class History {
         Spliterators.spliteratorUnknownSize(messages, Spliterator.ORDERED), false);
   }
 
-  /** Reads one batch, and returns the remaining range, if any. */
+  /// Reads one batch, and returns the remaining range, if any.
   private @Nullable Range readBatch(
       @Nullable Hash chat,
       Range range,
@@ -534,12 +516,12 @@ public final class History {
     return found.isEmpty() ? null : range.after(found.getLast().position());
   }
 
-  /** The newest messages that set the timer of a dialog. */
+  /// The newest messages that set the timer of a dialog.
   public List<Posted> timers(Hash chat) {
     return rows.newest(chat, Kind.TIMER, null, NEWEST).stream().map(StoredMessage::posted).toList();
   }
 
-  /** An author's newest text that does not disappear. */
+  /// An author's newest text that does not disappear.
   public Optional<Posted> lastLastingText(Hash chat, Address author) {
     return Stream.of(1, NEWEST)
         .flatMap(limit -> rows.newest(chat, Kind.SHOWN, author, limit).stream())
@@ -548,12 +530,12 @@ public final class History {
         .findFirst();
   }
 
-  /** The undecrypted messages and the key requests in {@code [from, before)}, the newest first. */
+  /// The undecrypted messages and the key requests in `[from, before)`, the newest first.
   public List<StoredMessage> needingKeys(Hash chat, Position from, Position before) {
     return rows.needingKeys(chat, from, before, BATCH);
   }
 
-  /** The late texts that are readable, and that the user has not seen yet. */
+  /// The late texts that are readable, and that the user has not seen yet.
   public List<FullMessage> unseen(Hash chat) {
     return database.read(() ->
         rows.unseen(chat, BATCH).stream()
@@ -563,11 +545,9 @@ public final class History {
             .toList());
   }
 
-  /**
-   * Returns the texts that wait for their keys, and that a read position passes or has passed.
-   *
-   * @param isUnconfirmed tests the HLC timestamp of a text that is not marked as late
-   */
+  /// Returns the texts that wait for their keys, and that a read position passes or has passed.
+  ///
+  /// @param isUnconfirmed tests the HLC timestamp of a text that is not marked as late
   public List<StoredMessage> skippedBy(Hash chat, long position, LongPredicate isUnconfirmed) {
     return needingKeys(chat, Position.START, new Position(position, -1).next()).stream()
         .filter(row -> row.posted().isText())
@@ -575,7 +555,7 @@ public final class History {
         .toList();
   }
 
-  /** Marks the late texts as seen. The skipped ones become unread when they are decrypted. */
+  /// Marks the late texts as seen. The skipped ones become unread when they are decrypted.
   public void markSeen(Hash chat, List<StoredMessage> skipped) {
     database.change(() -> {
       rows.markSeen(chat);
@@ -585,22 +565,22 @@ public final class History {
     });
   }
 
-  /** Whether the node has lost one of the user's messages, and rejects its re-upload. */
+  /// Whether the node has lost one of the user's messages, and rejects its re-upload.
   public boolean isUndelivered(FullMessage own) {
     return own.attempts().stream().allMatch(attempt -> signed.isRefused(attempt.read().message()));
   }
 
-  /** Returns the local sequence number of the most recently stored message. */
+  /// Returns the local sequence number of the most recently stored message.
   public long lastArrival() {
     return rows.lastArrival();
   }
 
-  /** The highest HLC timestamp of all stored messages; 0 if there are none. */
+  /// The highest HLC timestamp of all stored messages; 0 if there are none.
   public long newestHlc() {
     return rows.newestHlc();
   }
 
-  /** The HLC timestamp of an author's newest text or change in a chat; 0 if there is none. */
+  /// The HLC timestamp of an author's newest text or change in a chat; 0 if there is none.
   public long newestHlcBy(Hash chat, Address author) {
     return Stream.of(Kind.SHOWN, Kind.CHANGE)
         .flatMap(kind -> rows.newest(chat, kind, author, 1).stream())
@@ -609,10 +589,8 @@ public final class History {
         .orElse(0);
   }
 
-  /**
-   * Returns the next batch of messages that were stored after a {@link #lastArrival} value, or
-   * written at a time or later. The oldest come first.
-   */
+  /// Returns the next batch of messages that were stored after a [#lastArrival] value, or written
+  /// at a time or later. The oldest come first.
   public List<StoredMessage> arrivedOrWrittenAfter(long arrival, long timeMs, Position from) {
     return rows.arrivedOrWrittenAfter(arrival, Hlc.of(timeMs, 0), from, BATCH);
   }

@@ -10,10 +10,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The sync index: the positions of all messages that the node has listed and this device has
- * processed, even if it did not store them. Its range digests are compared with the node's.
- */
+/// The sync index: the positions of all messages that the node has listed and this device has
+/// processed, even if it did not store them. Its range digests are compared with the node's.
 public final class Inventory {
 
   private static final int HASH_BYTES = 16;
@@ -26,7 +24,7 @@ public final class Inventory {
     this.database = database;
   }
 
-  /** Returns the positions in {@code [from, before)}, newest first. */
+  /// Returns the positions in `[from, before)`, newest first.
   public List<Position> between(Hash chat, Position from, Position before, int limit) {
     return database.query(
         "SELECT stamp, prefix" + IN_RANGE + " ORDER BY stamp DESC, prefix DESC LIMIT ?",
@@ -39,14 +37,14 @@ public final class Inventory {
         limit);
   }
 
-  /** Computes the digest of a range of positions as a node does, in hex. */
+  /// Computes the digest of a range of positions as a node does, in hex.
   public static String hashOf(List<Position> newestFirst) {
     ByteBuffer input = ByteBuffer.allocate(newestFirst.size() * 2 * Long.BYTES);
     newestFirst.forEach(one -> input.putLong(one.hlc()).putLong(one.prefix()));
     return HexFormat.of().formatHex(Blake3.hash(input.array()), 0, HASH_BYTES);
   }
 
-  /** Returns those of the given positions that are in the inventory. */
+  /// Returns those of the given positions that are in the inventory.
   public Set<Position> among(Hash chat, Collection<Position> positions) {
     long tag = database.cipher.tag(chat);
     return database.read(
@@ -69,10 +67,8 @@ public final class Inventory {
             "INSERT OR IGNORE INTO inventory VALUES (?, ?, ?)", tag, one.hlc(), one.column()));
   }
 
-  /**
-   * Replaces a range with the positions that the node lists now. Returns whether any have
-   * disappeared.
-   */
+  /// Replaces a range with the positions that the node lists now. Returns whether any have
+  /// disappeared.
   public boolean replace(Hash chat, Position from, Position before, Set<Position> listed) {
     List<Position> gone = new ArrayList<>(between(chat, from, before, Integer.MAX_VALUE));
     gone.removeAll(listed);
@@ -89,7 +85,7 @@ public final class Inventory {
         position.column());
   }
 
-  /** Removes the positions before the node's retention cutoff. */
+  /// Removes the positions before the node's retention cutoff.
   public void removeBefore(Hash chat, Position cutoff) {
     database.update(
         "DELETE FROM inventory WHERE chat = ? AND stamp < ?",

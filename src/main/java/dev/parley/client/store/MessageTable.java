@@ -18,10 +18,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** The SQL queries on the messages table. The logic on top of them is in {@link History}. */
+/// The SQL queries on the messages table. The logic on top of them is in [History].
 final class MessageTable {
 
-  /** How many changes of one kind by one author are read for a message, the newest ones. */
+  /// How many changes of one kind by one author are read for a message, the newest ones.
   private static final int CHANGES_PER_SLOT = 8;
 
   private static final int MAX_REPEATS = 16;
@@ -45,7 +45,7 @@ final class MessageTable {
     return select("WHERE id = ?", cipher.tag(chat, id)).stream().findFirst().orElse(null);
   }
 
-  /** Whether a message with this id, or a repeat of it, was stored up to a {@link #lastArrival}. */
+  /// Whether a message with this id, or a repeat of it, was stored up to a [#lastArrival].
   boolean had(Hash chat, Hash id, long arrival) {
     return 1
         == database.number(
@@ -54,16 +54,14 @@ final class MessageTable {
             arrival);
   }
 
-  /** Returns the repeats that reference a first attempt. */
+  /// Returns the repeats that reference a first attempt.
   List<StoredMessage> repeatsOf(Hash chat, Hash first) {
     return select(
         "WHERE first_attempt = ? ORDER BY stamp LIMIT ?", cipher.tag(chat, first), MAX_REPEATS);
   }
 
-  /**
-   * Returns a message's newest changes for each author and kind. The limit is applied in SQL, so a
-   * flood of changes is never decrypted.
-   */
+  /// Returns a message's newest changes for each author and kind. The limit is applied in SQL, so a
+  /// flood of changes is never decrypted.
   List<StoredMessage> latestChanges(Hash chat, Hash target) {
     return select(
         """
@@ -75,7 +73,7 @@ final class MessageTable {
         CHANGES_PER_SLOT);
   }
 
-  /** The changes of a message by one author, or by all if that is null. */
+  /// The changes of a message by one author, or by all if that is null.
   List<StoredMessage> changes(Hash chat, Hash target, @Nullable Address author) {
     return select(
         "WHERE id IN (SELECT id FROM changes WHERE target = ?) AND author = coalesce(?, author)",
@@ -89,10 +87,8 @@ final class MessageTable {
             "SELECT 1 FROM changes WHERE target = ? LIMIT 1", cipher.tag(chat, target));
   }
 
-  /**
-   * Returns all responses with the same author, target and encryption as a given one if they exceed
-   * a limit, and otherwise none.
-   */
+  /// Returns all responses with the same author, target and encryption as a given one if they
+  /// exceed a limit, and otherwise none.
   List<StoredMessage> responsesIfMoreThan(int limit, StoredMessage response) {
     Posted posted = response.posted();
     String from = "FROM changes WHERE target = ? AND slot IN (?, ?)";
@@ -106,7 +102,7 @@ final class MessageTable {
         : List.of();
   }
 
-  /** Lists a chat's messages in {@code [from, before)} whose kind is at most {@code last}. */
+  /// Lists a chat's messages in `[from, before)` whose kind is at most `last`.
   List<StoredMessage> list(
       Hash chat, Kind last, Position from, Position before, boolean oldestFirst, int limit) {
     return select(
@@ -122,9 +118,7 @@ final class MessageTable {
         limit);
   }
 
-  /**
-   * Lists the messages of all chats in {@code [from, before)} whose kind is at most {@code last}.
-   */
+  /// Lists the messages of all chats in `[from, before)` whose kind is at most `last`.
   List<StoredMessage> list(
       Kind last, Position from, Position before, boolean oldestFirst, int limit) {
     return select(
@@ -139,7 +133,7 @@ final class MessageTable {
         limit);
   }
 
-  /** The newest messages of one kind, by one author or by all if that is null. */
+  /// The newest messages of one kind, by one author or by all if that is null.
   List<StoredMessage> newest(Hash chat, Kind kind, @Nullable Address author, int limit) {
     return select(
         "WHERE chat = ? AND kind = ? AND author = coalesce(?, author) " + NEWEST_FIRST,
@@ -153,7 +147,7 @@ final class MessageTable {
     return select("WHERE chat = ? AND stamp = ?", cipher.tag(chat), hlc);
   }
 
-  /** The messages that need keys and lie in {@code [from, before)}, the newest first. */
+  /// The messages that need keys and lie in `[from, before)`, the newest first.
   List<StoredMessage> needingKeys(Hash chat, Position from, Position before, int limit) {
     return select(
         "INDEXED BY needing_keys WHERE chat = ? AND needs_keys IS NOT NULL AND "
@@ -167,7 +161,7 @@ final class MessageTable {
         limit);
   }
 
-  /** The late texts that the user has not seen. */
+  /// The late texts that the user has not seen.
   List<StoredMessage> unseen(Hash chat, int limit) {
     return select(
         "INDEXED BY unseen WHERE chat = ? AND unseen IS NOT NULL LIMIT ?", cipher.tag(chat), limit);
@@ -178,7 +172,7 @@ final class MessageTable {
     database.update("UPDATE messages SET unseen = 1 WHERE id = ?", tag(text));
   }
 
-  /** Marks the late texts as seen, except those that still wait for their keys. */
+  /// Marks the late texts as seen, except those that still wait for their keys.
   void markSeen(Hash chat) {
     if (!unseen(chat, 1).isEmpty()) {
       database.update(
@@ -188,16 +182,14 @@ final class MessageTable {
     }
   }
 
-  /** Returns the messages whose erasure check is due. */
+  /// Returns the messages whose erasure check is due.
   List<StoredMessage> due(long nowMs) {
     return select("WHERE erase_at <= ?", nowMs);
   }
 
-  /**
-   * Schedules the next erasure check of a message.
-   *
-   * @param timeMs 0 for never
-   */
+  /// Schedules the next erasure check of a message.
+  ///
+  /// @param timeMs 0 for never
   void setDue(StoredMessage message, long timeMs) {
     database.update(
         "UPDATE messages SET erase_at = ?1 WHERE id = ?2 AND erase_at IS NOT ?1",
@@ -205,9 +197,7 @@ final class MessageTable {
         tag(message));
   }
 
-  /**
-   * Schedules an erasure check of the visible messages of one author, or of all if that is null.
-   */
+  /// Schedules an erasure check of the visible messages of one author, or of all if that is null.
   void setDueByAuthor(Hash chat, @Nullable Address author, long timeMs) {
     database.update(
         "UPDATE messages SET erase_at = ? WHERE chat = ? AND kind = ? AND author = coalesce(?, author)",
@@ -217,7 +207,7 @@ final class MessageTable {
         author == null ? null : cipher.tag(chat, author));
   }
 
-  /** Returns the candidates who have a message in a chat, by one scan of its index. */
+  /// Returns the candidates who have a message in a chat, by one scan of its index.
   List<Address> authorsAmong(Hash chat, Set<Address> candidates) {
     Map<Long, Address> byTag = new HashMap<>();
     candidates.forEach(author -> byTag.put(cipher.tag(chat, author), author));
@@ -229,7 +219,7 @@ final class MessageTable {
             cipher.tag(chat));
   }
 
-  /** Returns the local sequence number of the most recently stored message. */
+  /// Returns the local sequence number of the most recently stored message.
   long lastArrival() {
     return database.number("SELECT max(arrival) FROM messages");
   }
@@ -238,10 +228,8 @@ final class MessageTable {
     return database.number("SELECT max(stamp) FROM messages");
   }
 
-  /**
-   * The messages from a position on that were stored after an arrival, or have at least an HLC
-   * timestamp. The oldest come first.
-   */
+  /// The messages from a position on that were stored after an arrival, or have at least an HLC
+  /// timestamp. The oldest come first.
   List<StoredMessage> arrivedOrWrittenAfter(long arrival, long hlc, Position from, int limit) {
     return select(
         "WHERE (+arrival > ? OR +stamp >= ?) AND (stamp, prefix) >= (?, ?)"
@@ -253,7 +241,7 @@ final class MessageTable {
         limit);
   }
 
-  /** Removes a message's position from the inventory, so that the next sync fetches it again. */
+  /// Removes a message's position from the inventory, so that the next sync fetches it again.
   void removeFromInventory(StoredMessage message) {
     inventory.remove(cipher.tag(message.chat()), message.position());
   }
@@ -287,7 +275,7 @@ final class MessageTable {
     }
   }
 
-  /** Groups the changes of one message for {@link #latestChanges}. */
+  /// Groups the changes of one message for [#latestChanges].
   private long slotOf(Posted change) {
     boolean isBesideVote =
         change.content() instanceof Content.Response response
@@ -295,10 +283,8 @@ final class MessageTable {
     return isBesideVote ? otherResponsesSlot(change) : typeSlot(change);
   }
 
-  /**
-   * Returns the slot shared by an author's responses that cannot replace a vote, which keeps them
-   * from hiding the vote.
-   */
+  /// Returns the slot shared by an author's responses that cannot replace a vote, which keeps them
+  /// from hiding the vote.
   private long otherResponsesSlot(Posted response) {
     byte[] form = {(byte) Content.Type.RESPONSE.number(), (byte) (response.isEncrypted() ? 3 : 2)};
     return cipher.tag(response.author(), Bytes.of(form));
@@ -313,7 +299,7 @@ final class MessageTable {
     database.update("DELETE FROM messages WHERE id = ?", tag(message));
   }
 
-  /** Evicts the oldest messages of the largest chat. Returns false if there are none. */
+  /// Evicts the oldest messages of the largest chat. Returns false if there are none.
   boolean evict() {
     return 0
         < database.update(
@@ -341,10 +327,8 @@ final class MessageTable {
     return found;
   }
 
-  /**
-   * Decrypts a row. A damaged one is skipped and queued for removal, so that the others stay
-   * readable.
-   */
+  /// Decrypts a row. A damaged one is skipped and queued for removal, so that the others stay
+  /// readable.
   private @Nullable StoredMessage open(ResultSet row, List<Runnable> repairs) throws SQLException {
     long chat = row.getLong(1);
     long id = row.getLong(2);
@@ -357,7 +341,7 @@ final class MessageTable {
     }
   }
 
-  /** Deletes a damaged row and its inventory entry, so that the next sync fetches it again. */
+  /// Deletes a damaged row and its inventory entry, so that the next sync fetches it again.
   private void removeDamaged(long chat, long id, Position position) {
     database.update("DELETE FROM messages WHERE id = ?", id);
     inventory.remove(chat, position);

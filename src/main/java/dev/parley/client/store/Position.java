@@ -7,18 +7,16 @@ import dev.parley.protocol.records.Message;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
-/**
- * The sort key of a message in its chat. Nodes use the same order, and their cursors encode
- * positions.
- *
- * @param prefix the first 8 bytes of the message's id, which break ties
- */
+/// The sort key of a message in its chat. Nodes use the same order, and their cursors encode
+/// positions.
+///
+/// @param prefix the first 8 bytes of the message's id, which break ties
 public record Position(long hlc, long prefix) implements Comparable<Position> {
 
   public static final Position START = new Position(0, 0);
   public static final Position END = new Position(Long.MAX_VALUE, -1);
 
-  /** The part of the prefix that a cursor leaves out. */
+  /// The part of the prefix that a cursor leaves out.
   private static final long REST = 0xffff_ffffL;
 
   public static Position of(long hlc, Hash id) {
@@ -29,12 +27,12 @@ public record Position(long hlc, long prefix) implements Comparable<Position> {
     return of(message.hlc(), message.key());
   }
 
-  /** The position before all messages of a millisecond. */
+  /// The position before all messages of a millisecond.
   public static Position atTime(long unixMs) {
     return unixMs > Hlc.MAX_PHYSICAL_MS ? END : new Position(Hlc.of(Math.max(0, unixMs), 0), 0);
   }
 
-  /** Returns the position just before the messages at a cursor or a bare HLC timestamp. */
+  /// Returns the position just before the messages at a cursor or a bare HLC timestamp.
   public static Position before(String cursor) {
     int dash = cursor.indexOf('-');
     try {
@@ -48,7 +46,7 @@ public record Position(long hlc, long prefix) implements Comparable<Position> {
     }
   }
 
-  /** Returns the position just after the messages at a cursor or a bare HLC timestamp. */
+  /// Returns the position just after the messages at a cursor or a bare HLC timestamp.
   public static Position after(String cursor) {
     Position first = before(cursor);
     return new Position(first.hlc, cursor.contains("-") ? first.prefix | REST : -1).next();
@@ -74,10 +72,8 @@ public record Position(long hlc, long prefix) implements Comparable<Position> {
     return isBefore(other) ? other : this;
   }
 
-  /**
-   * Returns the prefix with its sign bit flipped, so that SQLite's signed comparison yields the
-   * unsigned order.
-   */
+  /// Returns the prefix with its sign bit flipped, so that SQLite's signed comparison yields the
+  /// unsigned order.
   long column() {
     return prefix ^ Long.MIN_VALUE;
   }
@@ -103,7 +99,7 @@ public record Position(long hlc, long prefix) implements Comparable<Position> {
     return Long.hashCode(hlc ^ prefix);
   }
 
-  /** The position as a cursor. */
+  /// The position as a cursor.
   @Override
   public String toString() {
     return hlc + "-" + HexFormat.of().toHexDigits((int) (prefix >>> Integer.SIZE));

@@ -19,19 +19,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Persists when this device first saw each purge, and schedules the erasure of what it covers. A
- * signed time cannot start the undo period, since its author can backdate it. Thread-safe; call it
- * outside transactions.
- */
+/// Persists when this device first saw each purge, and schedules the erasure of what it covers. A
+/// signed time cannot start the undo period, since its author can backdate it. Thread-safe; call it
+/// outside transactions.
 public final class PurgeLog {
 
-  /**
-   * The local state of one purge.
-   *
-   * @param size the purge's {@link #sizeOf size}. A later confirmation can widen an account
-   *     deletion, which restarts the undo period
-   */
+  /// The local state of one purge.
+  ///
+  /// @param size the purge's [`size`][#sizeOf]. A later confirmation can widen an account deletion,
+  ///   which restarts the undo period
   private record Entry(long receivedAt, long size, boolean isScheduled) {}
 
   private final ChatStorageImpl storage;
@@ -45,7 +41,7 @@ public final class PurgeLog {
     this.document = storage.document("purges");
   }
 
-  /** Records the purges that are in force now, and returns their index. */
+  /// Records the purges that are in force now, and returns their index.
   public synchronized PurgeIndex update(List<SignedPurge> inForce, long nowMs) {
     if (!inForce.equals(purges)) {
       Map<Hash, Entry> stored = decode(document.read());
@@ -75,9 +71,7 @@ public final class PurgeLog {
     }
   }
 
-  /**
-   * Schedules an erasure check of the stored texts under each purge whose undo period has ended.
-   */
+  /// Schedules an erasure check of the stored texts under each purge whose undo period has ended.
   public synchronized void scheduleErasure(long nowMs) {
     List<SignedPurge> due =
         purges.stream()

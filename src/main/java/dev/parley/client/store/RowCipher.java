@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Encrypts the rows of a database, and hides the ids by which they are found. */
+/// Encrypts the rows of a database, and hides the ids by which they are found.
 final class RowCipher {
 
   private static final int KEY_BYTES = 32;
@@ -21,31 +21,29 @@ final class RowCipher {
   private final byte[] key;
   private final SipHash tags;
 
-  /** The keys derive from the user's signing key, so that one passphrase unlocks everything. */
+  /// The keys derive from the user's signing key, so that one passphrase unlocks everything.
   RowCipher(byte[] secret) {
     key = Hkdf.derive(null, secret, "rows", KEY_BYTES);
     tags = new SipHash(Hkdf.derive(null, secret, "tags", SipHash.KEY_LENGTH));
   }
 
-  /** Returns a keyed hash of some values, for use as a blind index. */
+  /// Returns a keyed hash of some values, for use as a blind index.
   long tag(Bytes... values) {
     ByteWriter input = new ByteWriter();
     Stream.of(values).forEach(input::sized);
     return tags.hash(input.toBytes().view());
   }
 
-  /**
-   * Encrypts a row's content.
-   *
-   * @param row the row's tag, which binds the ciphertext to that row
-   */
+  /// Encrypts a row's content.
+  ///
+  /// @param row the row's tag, which binds the ciphertext to that row
   byte[] seal(long row, byte[] content) {
     byte[] nonce = new byte[NONCE_BYTES];
     SharedRandom.INSTANCE.nextBytes(nonce);
     return join(nonce, OneTimeCipher.seal(join(key, nonce), header(row), content));
   }
 
-  /** Decrypts a row's content; throws {@link MalformedException} if authentication fails. */
+  /// Decrypts a row's content; throws [MalformedException] if authentication fails.
   byte[] open(long row, byte @Nullable [] sealed) {
     if (sealed == null || sealed.length < NONCE_BYTES) {
       throw new MalformedException("row", "is too short");

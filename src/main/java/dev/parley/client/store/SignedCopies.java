@@ -12,13 +12,11 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The signed records of the user's recent messages and of the deletes in her groups, kept for
- * re-upload to a node that has lost them.
- */
+/// The signed records of the user's recent messages and of the deletes in her groups, kept for
+/// re-upload to a node that has lost them.
 public final class SignedCopies {
 
-  /** How long after signing a node accepts the re-upload of a message. */
+  /// How long after signing a node accepts the re-upload of a message.
   public static final long KEPT_MS = Duration.ofDays(30).toMillis();
 
   private final DeviceDatabase database;
@@ -27,7 +25,7 @@ public final class SignedCopies {
     this.database = database;
   }
 
-  /** Stores a signed copy, or updates the HLC timestamp of an existing one. */
+  /// Stores a signed copy, or updates the HLC timestamp of an existing one.
   public void put(Message message) {
     long id = tag(message);
     database.update(
@@ -38,12 +36,10 @@ public final class SignedCopies {
         database.cipher.seal(id, RecordCodec.encode(message)));
   }
 
-  /**
-   * The next copies, the oldest first.
-   *
-   * @param chat null for all chats
-   * @param last the last one of the previous page; null for the first page
-   */
+  /// The next copies, the oldest first.
+  ///
+  /// @param chat null for all chats
+  /// @param last the last one of the previous page; null for the first page
   public List<Message> after(@Nullable Hash chat, @Nullable Message last, int limit) {
     Long tag = chat == null ? null : database.cipher.tag(chat);
     return database.query(
@@ -55,7 +51,7 @@ public final class SignedCopies {
         limit);
   }
 
-  /** Decrypts a copy. A damaged one is skipped, since no node would accept it. */
+  /// Decrypts a copy. A damaged one is skipped, since no node would accept it.
   private @Nullable Message open(ResultSet row) throws SQLException {
     try {
       byte[] content = database.cipher.open(row.getLong(1), row.getBytes(2));
@@ -69,7 +65,7 @@ public final class SignedCopies {
     return 1 == database.number("SELECT 1 FROM signed WHERE id = ?", tag(message));
   }
 
-  /** Records whether the node has rejected a message's re-upload. */
+  /// Records whether the node has rejected a message's re-upload.
   public void setRefused(Message message, boolean isRefused) {
     database.update(
         "UPDATE signed SET refused = ?1 WHERE id = ?2 AND refused != ?1", isRefused, tag(message));

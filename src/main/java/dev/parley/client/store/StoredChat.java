@@ -11,51 +11,49 @@ import dev.parley.protocol.codec.CborReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The locally stored metadata of a chat. Mutate it only within {@link ChatTable#update}. */
+/// The locally stored metadata of a chat. Mutate it only within [ChatTable#update].
 public final class StoredChat {
 
   public final Recipient recipient;
   public ChatKind kind;
 
-  /** Whether the node lists the chat as accepted, or the user has written in it. */
+  /// Whether the node lists the chat as accepted, or the user has written in it.
   public boolean isAccepted;
 
-  /** Whether the node has said that the user has left the group, or was removed. */
+  /// Whether the node has said that the user has left the group, or was removed.
   public boolean isRemoved;
 
-  /** The HLC timestamp up to which the user has read. */
+  /// The HLC timestamp up to which the user has read.
   public long readPosition;
 
-  /** How far the peer of a dialog has read. */
+  /// How far the peer of a dialog has read.
   public @Nullable ReadPosition peerRead;
 
-  /** The newest HLC timestamp and the unread count, from the node's last conversation list. */
+  /// The newest HLC timestamp and the unread count, from the node's last conversation list.
   public long listedHlc;
 
   public int listedUnread;
   public boolean isListedUnreadCapped;
 
-  /** The {@link #listedHlc} for which the preview was last fetched. */
+  /// The [#listedHlc] for which the preview was last fetched.
   public long previewedHlc;
 
-  /** The HLC timestamp of the newest stored user-visible message. */
+  /// The HLC timestamp of the newest stored user-visible message.
   public long activity;
 
-  /**
-   * The range of HLC timestamps that has been fully synced with the node. Both bounds are initially
-   * 0.
-   */
+  /// The range of HLC timestamps that has been fully synced with the node. Both bounds are
+  /// initially 0.
   public long completeFrom;
 
   public long completeTo;
 
-  /** Whether the node listed nothing before {@link #completeFrom}. */
+  /// Whether the node listed nothing before [#completeFrom].
   public boolean hasBeginning;
 
-  /** The HLC timestamp of the user's join of a group, if this device saw it in the future. */
+  /// The HLC timestamp of the user's join of a group, if this device saw it in the future.
   private long futureJoin;
 
-  /** When this device first saw the {@link #futureJoin}, as an HLC timestamp. */
+  /// When this device first saw the [#futureJoin], as an HLC timestamp.
   private long joinReceived;
 
   public StoredChat(Recipient recipient) {
@@ -63,7 +61,7 @@ public final class StoredChat {
     this.kind = recipient instanceof Recipient.Peer ? ChatKind.DM : ChatKind.GROUP;
   }
 
-  /** Extends the fully synced range, unless the new range would leave a gap. */
+  /// Extends the fully synced range, unless the new range would leave a gap.
   public void addComplete(long from, long to) {
     if (completeTo == 0 || from <= completeTo) {
       completeFrom = completeTo == 0 ? from : Math.min(from, completeFrom);
@@ -71,19 +69,15 @@ public final class StoredChat {
     }
   }
 
-  /**
-   * Whether a signed time lies within the synced range, so that such a message would have been
-   * fetched had the node listed it.
-   */
+  /// Whether a signed time lies within the synced range, so that such a message would have been
+  /// fetched had the node listed it.
   public boolean wouldHave(long ts) {
     long marginMs = hasBeginning ? 0 : Limits.MAX_HLC_DISTANCE_MS;
     return completeTo != 0 && Hlc.physicalMs(completeFrom) <= ts - marginMs;
   }
 
-  /**
-   * Starts the synced range at the first stored message, since all later changes must be fetched
-   * from then on.
-   */
+  /// Starts the synced range at the first stored message, since all later changes must be fetched
+  /// from then on.
   public void addFirst(long hlc) {
     if (completeTo == 0) {
       addComplete(hlc, hlc);
@@ -98,14 +92,14 @@ public final class StoredChat {
             .reduce(activity, Math::max);
   }
 
-  /** Advances the peer's read position. It is monotonic, even if a node has lost read marks. */
+  /// Advances the peer's read position. It is monotonic, even if a node has lost read marks.
   public void addPeerRead(@Nullable ReadPosition read) {
     if (read != null && (peerRead == null || read.position() >= peerRead.position())) {
       peerRead = read;
     }
   }
 
-  /** Records the receipt of a join that is dated in the future, unless it is already known. */
+  /// Records the receipt of a join that is dated in the future, unless it is already known.
   public void addFutureJoin(long joined, long nowMs) {
     if (joined != futureJoin) {
       futureJoin = joined;
@@ -113,10 +107,8 @@ public final class StoredChat {
     }
   }
 
-  /**
-   * Returns when the user's membership began, but no later than this device learned of it. A node
-   * with a fast clock dates an add after the texts that follow it.
-   */
+  /// Returns when the user's membership began, but no later than this device learned of it. A node
+  /// with a fast clock dates an add after the texts that follow it.
   public long membershipStart(long joined) {
     return joined == futureJoin ? joinReceived : joined;
   }

@@ -22,10 +22,8 @@ import dev.parley.protocol.records.Signed;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A verified message in the local store. It is decrypted if its key is available, or a tombstone if
- * it was erased.
- */
+/// A verified message in the local store. It is decrypted if its key is available, or a tombstone
+/// if it was erased.
 public final class StoredMessage {
 
   private static final int NOT_ENCRYPTED = 0;
@@ -33,16 +31,14 @@ public final class StoredMessage {
   private static final int SHARED = 2;
   private static final int FIRST_REASON = 3;
 
-  /** The category of a row. The ordinals are persisted, so do not reorder the constants. */
+  /// The category of a row. The ordinals are persisted, so do not reorder the constants.
   enum Kind {
-    /** A user-visible message. */
+    /// A user-visible message.
     SHOWN,
-    /** A change of a dialog's timer, which is also user-visible. */
+    /// A change of a dialog's timer, which is also user-visible.
     TIMER,
-    /**
-     * A control message between clients, or an undecryptable message that may turn out to be a
-     * change.
-     */
+    /// A control message between clients, or an undecryptable message that may turn out to be a
+    /// change.
     CONTROL,
     CHANGE,
     KEY_REQUEST
@@ -51,7 +47,7 @@ public final class StoredMessage {
   private final ReadMessage read;
   private final Posted posted;
 
-  /** The id of the first attempt, if this message is a repeat; see {@link Repeats}. */
+  /// The id of the first attempt, if this message is a repeat; see [Repeats].
   private final @Nullable Hash firstAttempt;
 
   private final boolean isLate;
@@ -71,7 +67,7 @@ public final class StoredMessage {
     this.isLate = isLate;
   }
 
-  /** Wraps a newly arrived message. The ciphertext is kept only if it could not be decrypted. */
+  /// Wraps a newly arrived message. The ciphertext is kept only if it could not be decrypted.
   public static StoredMessage of(ReadMessage read, long nowMs) {
     Message message = read.message();
     Hash first =
@@ -104,12 +100,12 @@ public final class StoredMessage {
     return firstAttempt;
   }
 
-  /** Whether the message arrived after the user had already read past its position. */
+  /// Whether the message arrived after the user had already read past its position.
   public boolean isLate() {
     return isLate;
   }
 
-  /** Whether this message modifies another, as a reaction, an edit or a delete does. */
+  /// Whether this message modifies another, as a reaction, an edit or a delete does.
   public boolean isChange() {
     return kind() == Kind.CHANGE;
   }
@@ -131,7 +127,7 @@ public final class StoredMessage {
     return read.isSilent() ? Kind.CONTROL : Kind.SHOWN;
   }
 
-  /** Whether this message is waiting for its key, or is a key request. */
+  /// Whether this message is waiting for its key, or is a key request.
   boolean needsKeys() {
     return read.awaitsKey() || kind() == Kind.KEY_REQUEST;
   }
@@ -140,16 +136,14 @@ public final class StoredMessage {
     return new StoredMessage(read, posted.receivedAt(), posted.erased(), firstAttempt, true);
   }
 
-  /** Returns the tombstone of this message, without its text and control field. */
+  /// Returns the tombstone of this message, without its text and control field.
   public StoredMessage erase(Posted.Erased rest) {
     return new StoredMessage(
         read.withoutContent(), posted.receivedAt(), rest, firstAttempt, isLate);
   }
 
-  /**
-   * Merges a duplicate of this message: prefers the decrypted form, adopts the new HLC timestamp,
-   * and never restores erased content. Returns this instance if nothing changes.
-   */
+  /// Merges a duplicate of this message: prefers the decrypted form, adopts the new HLC timestamp,
+  /// and never restores erased content. Returns this instance if nothing changes.
   StoredMessage mergedWith(StoredMessage again) {
     boolean isOpened =
         read.protection() instanceof Protection.Unreadable

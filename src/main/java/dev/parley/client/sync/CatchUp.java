@@ -24,15 +24,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * One sync pass over a chat, from the newest message to the oldest. It compares the node's range
- * digests with the local {@link Inventory}, fetches the ranges that differ, and passes the verified
- * messages to {@link Ingest}. Each step makes one request for messages. Not thread-safe; the
- * methods block.
- */
+/// One sync pass over a chat, from the newest message to the oldest. It compares the node's range
+/// digests with the local [Inventory], fetches the ranges that differ, and passes the verified
+/// messages to [Ingest]. Each step makes one request for messages. Not thread-safe; the methods
+/// block.
 public final class CatchUp {
 
-  /** Bounds the steps without progress, since a malicious node could return empty pages forever. */
+  /// Bounds the steps without progress, since a malicious node could return empty pages forever.
   private static final int MAX_EMPTY_STEPS = 8;
 
   private final DeviceSync sync;
@@ -42,19 +40,19 @@ public final class CatchUp {
   private final long sinceMs;
   private final long connection;
 
-  /** The node's range digests that this pass has not processed yet, newest first. */
+  /// The node's range digests that this pass has not processed yet, newest first.
   private final Deque<Part> parts = new ArrayDeque<>();
 
   private final List<Rejected> rejected = new ArrayList<>();
   private final Set<Address> authors = new HashSet<>();
 
-  /** The messages that this pass could not store. They count as progress all the same. */
+  /// The messages that this pass could not store. They count as progress all the same.
   private final NavigableSet<Position> skipped = new TreeSet<>();
 
-  /** The lower bound of the pass. Nothing before it is compared or fetched. */
+  /// The lower bound of the pass. Nothing before it is compared or fetched.
   private Position floor;
 
-  /** The position from which on the device has all messages that the node lists. */
+  /// The position from which on the device has all messages that the node lists.
   private Position reached = Position.END;
 
   private long newestListed;
@@ -79,7 +77,7 @@ public final class CatchUp {
     return reached;
   }
 
-  /** Whether the device has all that the node lists from a position on. */
+  /// Whether the device has all that the node lists from a position on.
   public boolean covers(Position position) {
     return !position.orLater(floor).isBefore(reached);
   }
@@ -88,23 +86,21 @@ public final class CatchUp {
     return covers(Position.START);
   }
 
-  /** Returns the fetched messages that failed verification. */
+  /// Returns the fetched messages that failed verification.
   public List<Rejected> rejected() {
     return rejected;
   }
 
-  /** Returns the authors of the messages stored since the last call. */
+  /// Returns the authors of the messages stored since the last call.
   public List<Address> drainAuthors() {
     List<Address> taken = List.copyOf(authors);
     authors.clear();
     return taken;
   }
 
-  /**
-   * Advances the pass towards a position, by comparing digests or fetching a page.
-   *
-   * @param limit the maximum number of messages to fetch
-   */
+  /// Advances the pass towards a position, by comparing digests or fetching a page.
+  ///
+  /// @param limit the maximum number of messages to fetch
   public void step(Position target, int limit) {
     Position before = reached;
     if (needsComparing(target)) {
@@ -118,7 +114,7 @@ public final class CatchUp {
     }
   }
 
-  /** Returns the newest message in {@code [from, before)} that is known or was skipped. */
+  /// Returns the newest message in `[from, before)` that is known or was skipped.
   private Optional<Position> newestBetween(Position from, Position before) {
     return Stream.concat(
             inventory.between(id, from, before, 1).stream(),
@@ -126,10 +122,8 @@ public final class CatchUp {
         .max(Comparator.naturalOrder());
   }
 
-  /**
-   * Whether the next step compares digests. After a refused comparison it fetches a page instead,
-   * whose error gives the reason.
-   */
+  /// Whether the next step compares digests. After a refused comparison it fetches a page instead,
+  /// whose error gives the reason.
   boolean needsComparing(Position target) {
     return !isRefused
         && parts.isEmpty()
@@ -184,10 +178,8 @@ public final class CatchUp {
     }
   }
 
-  /**
-   * Fetches the next page without comparing digests. A dialog's page also carries the peer's read
-   * position.
-   */
+  /// Fetches the next page without comparing digests. A dialog's page also carries the peer's read
+  /// position.
   public void fetch(int limit) {
     if (isDone()) {
       return;

@@ -47,20 +47,16 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
-/**
- * Syncs a device's store with its node in both directions. Live events, acknowledged sends and
- * {@link CatchUp} passes are stored through {@link Ingest}. {@link Reupload} restores the records
- * that the node has lost. Thread-safe; the methods block.
- */
+/// Syncs a device's store with its node in both directions. Live events, acknowledged sends and
+/// [CatchUp] passes are stored through [Ingest]. [Reupload] restores the records that the node has
+/// lost. Thread-safe; the methods block.
 public final class DeviceSync {
 
   private static final int MAX_CHATS = 16_384;
   private static final Backoff REUPLOAD_BACKOFF = new Backoff(2_000, 600_000);
 
-  /**
-   * The delay before checking that a sent message is still stored. Behind a load balancer, the node
-   * that acknowledged it can fail without interrupting the event stream.
-   */
+  /// The delay before checking that a sent message is still stored. Behind a load balancer, the
+  /// node that acknowledged it can fail without interrupting the event stream.
   private static final long CHECK_AFTER_WRITE_MS = Duration.ofMinutes(1).toMillis();
 
   final EncryptedClient client;
@@ -74,11 +70,11 @@ public final class DeviceSync {
   private final LostJoins lostJoins;
   private final PurgeLog purges;
 
-  /** For each chat, the event stream connection during which it was up to date. */
+  /// For each chat, the event stream connection during which it was up to date.
   private final Map<Recipient, Long> current =
       Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
 
-  /** A generation counter for scheduled re-uploads, so that only the latest one runs. */
+  /// A generation counter for scheduled re-uploads, so that only the latest one runs.
   private final AtomicLong plans = new AtomicLong();
 
   private final AtomicBoolean isCheckPlanned = new AtomicBoolean();
@@ -96,7 +92,7 @@ public final class DeviceSync {
     this.lostJoins = new LostJoins(client, api, storage);
   }
 
-  /** Returns the context of a chat's rules from the locally known ops, without a request. */
+  /// Returns the context of a chat's rules from the locally known ops, without a request.
   public ChatFacts facts(Recipient chat, Predicate<Address> blocked) {
     KeyChanges changes = client.latestKnownKeyChanges();
     if (!(chat instanceof Recipient.Group group)) {
@@ -117,28 +113,28 @@ public final class DeviceSync {
                 changes::wasAdminAt));
   }
 
-  /** Returns the purges that are in force according to the locally known roster. */
+  /// Returns the purges that are in force according to the locally known roster.
   public PurgeIndex knownPurges() {
     return purges.update(client.knownPurges(), plain.nowMs());
   }
 
-  /** Schedules the erasure of the texts whose purge can no longer be undone. */
+  /// Schedules the erasure of the texts whose purge can no longer be undone.
   public void schedulePurgedTexts() {
     knownPurges();
     purges.scheduleErasure(plain.nowMs());
   }
 
-  /** Starts a sync pass over a chat, fetching the ops of an unknown group first. */
+  /// Starts a sync pass over a chat, fetching the ops of an unknown group first.
   public CatchUp catchUp(Recipient chat) {
     return catchUp(chat, 0);
   }
 
-  /** Starts a sync pass over a chat's messages since a time. */
+  /// Starts a sync pass over a chat's messages since a time.
   public CatchUp catchUp(Recipient chat, long sinceMs) {
     return new CatchUp(this, chat, sinceMs);
   }
 
-  /** Runs the first digest comparison of many passes, batching up to 256 in one request. */
+  /// Runs the first digest comparison of many passes, batching up to 256 in one request.
   public void compareAll(List<CatchUp> passes, BiConsumer<CatchUp, RuntimeException> failed) {
     Deque<CatchUp> left =
         passes.stream()
@@ -161,11 +157,9 @@ public final class DeviceSync {
     }
   }
 
-  /**
-   * Returns the lower bound for syncing a chat: the retention cutoff or, in a group without
-   * history, a day before the user's first join. That margin covers texts and joins from skewed
-   * clocks.
-   */
+  /// Returns the lower bound for syncing a chat: the retention cutoff or, in a group without
+  /// history, a day before the user's first join. That margin covers texts and joins from skewed
+  /// clocks.
   Position floorOf(Recipient chat) {
     Position cutoff = Position.atTime(cutoffMs());
     storage.inventory().removeBefore(chat.chat(self), cutoff);
@@ -183,13 +177,13 @@ public final class DeviceSync {
         : cutoff.orLater(Position.atTime(Math.max(0, Hlc.physicalMs(joined) - Hlc.DAY_MS)));
   }
 
-  /** The time before which the node has deleted all messages. Nodes delete by whole days. */
+  /// The time before which the node has deleted all messages. Nodes delete by whole days.
   private long cutoffMs() {
     long retentionDays = await(client.retentionMs()) / Hlc.DAY_MS;
     return Math.max(0, plain.nowMs() / Hlc.DAY_MS - retentionDays) * Hlc.DAY_MS;
   }
 
-  /** Stores the renewals of a pinned text. Sync the group first: a later message may delete it. */
+  /// Stores the renewals of a pinned text. Sync the group first: a later message may delete it.
   public void fetchRenewals(Hash group, Hash pin) {
     Recipient chat = new Recipient.Group(group);
     List<Message> records = Renewals.fetch(plain, group, pin, cutoffMs());
@@ -206,7 +200,7 @@ public final class DeviceSync {
     }
   }
 
-  /** Returns the state of a group, fetching its new ops unless that was done within a minute. */
+  /// Returns the state of a group, fetching its new ops unless that was done within a minute.
   public GroupState groupState(Recipient group) {
     return noteJoin(group, inGroup(group, () -> await(client.groupState(group.chat(self)))));
   }
@@ -227,10 +221,8 @@ public final class DeviceSync {
     }
   }
 
-  /**
-   * Runs a request that requires membership. If the node has lost the user's join, tries to repair
-   * that first. If the user was removed, records that.
-   */
+  /// Runs a request that requires membership. If the node has lost the user's join, tries to repair
+  /// that first. If the user was removed, records that.
   public <T> T inGroup(Recipient chat, Supplier<T> request) {
     try {
       return request.get();
@@ -249,10 +241,8 @@ public final class DeviceSync {
     }
   }
 
-  /**
-   * Whether a refusal is only due to the node having lost the user's join of the chat or the
-   * network.
-   */
+  /// Whether a refusal is only due to the node having lost the user's join of the chat or the
+  /// network.
   public boolean isLostJoin(Recipient chat, ApiException refusal) {
     return refusal.code().equals("not_member") && lostJoins.isLost(chat.chat(self), refusal)
         || refusal.code().equals("not_invited")
@@ -262,10 +252,8 @@ public final class DeviceSync {
                 .isPresent();
   }
 
-  /**
-   * Whether a refusal is worth retrying, because the node has merely lost the user's join of the
-   * network. If so, tries the stored invite link.
-   */
+  /// Whether a refusal is worth retrying, because the node has merely lost the user's join of the
+  /// network. If so, tries the stored invite link.
   public boolean mayBeAdmitted(Throwable failure) {
     Hash network = lostJoins.network().orElse(null);
     if (!ApiException.hasCode(failure, "not_invited") || network == null) {
@@ -280,7 +268,7 @@ public final class DeviceSync {
     return true;
   }
 
-  /** Stores the invite link by which the user has joined, in case a node loses the join. */
+  /// Stores the invite link by which the user has joined, in case a node loses the join.
   public void joined(LinkPreview joined, JoinLink link) {
     lostJoins.remember(joined, link);
   }
@@ -296,7 +284,7 @@ public final class DeviceSync {
     current.put(chat, connection);
   }
 
-  /** Decrypts and stores a message from a live event. */
+  /// Decrypts and stores a message from a live event.
   public void arrived(Recipient chat, Message message) {
     long connection = client.connection();
     boolean isCurrent = connection != 0 && current.getOrDefault(chat, 0L) == connection;
@@ -312,7 +300,7 @@ public final class DeviceSync {
         });
   }
 
-  /** Stores a sent message that a node has just acknowledged. */
+  /// Stores a sent message that a node has just acknowledged.
   public void sent(Recipient chat, Message message) {
     storage.skipped().tryRun(message.chat(), message.key(), () -> storeSent(chat, message));
     NodeList nodes = plain.requests().nodes();
@@ -339,13 +327,13 @@ public final class DeviceSync {
         });
   }
 
-  /** Returns those of the user's own messages that the node has. */
+  /// Returns those of the user's own messages that the node has.
   public List<Hash> storedAtNode(List<Hash> messages) {
     Set<Hash> missing = api.missing("messages", messages);
     return messages.stream().filter(id -> !missing.contains(id)).toList();
   }
 
-  /** Stores an op from a live event. In an accepted group, also fetches its ancestors. */
+  /// Stores an op from a live event. In an accepted group, also fetches its ancestors.
   public void arrived(GroupChangeImpl change) {
     MemberOp op = change.op();
     Recipient group = new Recipient.Group(op.chat());
@@ -368,7 +356,7 @@ public final class DeviceSync {
     }
   }
 
-  /** Updates a group's stored chat from an op: its kind, and the user's membership. */
+  /// Updates a group's stored chat from an op: its kind, and the user's membership.
   private void updateChat(Recipient group, GroupChangeImpl change) {
     MemberOp op = change.op();
     storage
@@ -388,7 +376,7 @@ public final class DeviceSync {
     }
   }
 
-  /** Notes how far the user or the peer of a dialog has read. */
+  /// Notes how far the user or the peer of a dialog has read.
   public void arrived(LiveEvent.ReadPosition read) {
     if (read.reader().equals(self)) {
       markRead(read.chat(), read.position());
@@ -401,7 +389,7 @@ public final class DeviceSync {
     }
   }
 
-  /** Stores a read position of the user that a node already has. */
+  /// Stores a read position of the user that a node already has.
   public void markRead(Recipient chat, long position) {
     long possible = Math.min(position, Hlc.of(plain.nowMs() + Limits.MAX_DRIFT_MS, 0));
     storage
@@ -414,15 +402,13 @@ public final class DeviceSync {
             });
   }
 
-  /**
-   * Retries the undecrypted messages of a chat. Skips the expired ones, which accumulate for ever
-   * and whose keys are not requested.
-   */
+  /// Retries the undecrypted messages of a chat. Skips the expired ones, which accumulate for ever
+  /// and whose keys are not requested.
   public void decryptWaiting(Recipient chat) {
     decryptFrom(chat, ingest.expiredBefore());
   }
 
-  /** Retries the undecrypted messages of a chat after a key has arrived, even the expired ones. */
+  /// Retries the undecrypted messages of a chat after a key has arrived, even the expired ones.
   public void decryptWithNewKeys(Recipient chat) {
     decryptFrom(chat, Position.START);
   }
@@ -436,18 +422,14 @@ public final class DeviceSync {
         });
   }
 
-  /**
-   * Re-uploads the records that the node is missing. Returns whether it has accepted all of them.
-   */
+  /// Re-uploads the records that the node is missing. Returns whether it has accepted all of them.
   public boolean reupload() {
     hasRefused = !reupload.offerAll();
     return !hasRefused;
   }
 
-  /**
-   * Starts a background re-upload after a new connection, and retries with backoff until the node
-   * has accepted everything.
-   */
+  /// Starts a background re-upload after a new connection, and retries with backoff until the node
+  /// has accepted everything.
   public void connected() {
     scheduleReupload(0, 0);
   }
@@ -473,7 +455,7 @@ public final class DeviceSync {
         });
   }
 
-  /** Starts a single-use fetch of the node's conversation list. */
+  /// Starts a single-use fetch of the node's conversation list.
   public Listing listing() {
     return new Listing(this);
   }

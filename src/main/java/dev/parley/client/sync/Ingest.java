@@ -28,11 +28,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The single entry point for messages into the local store, whether they come from a live event, a
- * fetched page or the user's own send. It decrypts them, and updates the history, the inventory and
- * the chat's metadata in one transaction. Idempotent and thread-safe; the methods block.
- */
+/// The single entry point for messages into the local store, whether they come from a live event, a
+/// fetched page or the user's own send. It decrypts them, and updates the history, the inventory
+/// and the chat's metadata in one transaction. Idempotent and thread-safe; the methods block.
 final class Ingest {
 
   private final EncryptedClient client;
@@ -47,25 +45,23 @@ final class Ingest {
     this.self = client.plain().address();
   }
 
-  /**
-   * Decrypts and stores verified messages of a chat, and adds them to its inventory. A message that
-   * fails is skipped. It stays out of the inventory, so the next comparison fetches it again.
-   *
-   * @param inTransaction runs last in the same transaction
-   * @return the skipped messages
-   */
+  /// Decrypts and stores verified messages of a chat, and adds them to its inventory. A message
+  /// that fails is skipped. It stays out of the inventory, so the next comparison fetches it again.
+  ///
+  /// @param inTransaction runs last in the same transaction
+  /// @return the skipped messages
   List<Message> take(Recipient chat, List<Message> records, Consumer<StoredChat> inTransaction) {
     return storage.skipped().runBatch(records, some -> takeOrThrow(chat, some, inTransaction));
   }
 
-  /** Like {@link #take}, but stores all messages or none. */
+  /// Like [#take], but stores all messages or none.
   void takeOrThrow(Recipient chat, List<Message> records, Consumer<StoredChat> inTransaction) {
     requireAuthors(chat, records);
     ingestDecrypted(
         chat, records.isEmpty() ? List.of() : await(client.openAll(chat, records)), inTransaction);
   }
 
-  /** Fetches the roster if an author appears to be a stranger, since she may just have joined. */
+  /// Fetches the roster if an author appears to be a stranger, since she may just have joined.
   private void requireAuthors(Recipient chat, List<Message> records) {
     if (records.stream().map(Message::author).anyMatch(factsOf.apply(chat)::isStranger)) {
       await(
@@ -78,7 +74,7 @@ final class Ingest {
     }
   }
 
-  /** Like {@link #takeOrThrow}, for messages that are already decrypted. */
+  /// Like [#takeOrThrow], for messages that are already decrypted.
   void ingestDecrypted(
       Recipient chat, List<ReadMessage> opened, Consumer<StoredChat> inTransaction) {
     long nowMs = client.plain().nowMs();
@@ -114,7 +110,7 @@ final class Ingest {
         && !settings.isDeleted(chat, record.hlc(), record.author());
   }
 
-  /** Any member can become an admin, who re-uploads the deletes of those who have left. */
+  /// Any member can become an admin, who re-uploads the deletes of those who have left.
   private boolean mayNeedReupload(Message record, long nowMs) {
     boolean isDeleteInGroup = record.peer() == null && !record.directive().erases().isEmpty();
     return (record.author().equals(self) || isDeleteInGroup)
@@ -149,9 +145,8 @@ final class Ingest {
     return hasChanged;
   }
 
-  /**
-   * Whether the user has read beyond a text, in a part of the chat that seemed complete without it.
-   */
+  /// Whether the user has read beyond a text, in a part of the chat that seemed complete without
+  /// it.
   private boolean isLate(StoredMessage message, StoredChat chat) {
     Posted text = message.posted();
     return text.isText()
@@ -160,9 +155,7 @@ final class Ingest {
         && text.hlc() < Math.min(chat.completeTo, chat.readPosition);
   }
 
-  /**
-   * Copies a dialog's timer into the shared settings, since its message will expire on the nodes.
-   */
+  /// Copies a dialog's timer into the shared settings, since its message will expire on the nodes.
   private void shareTimer(Recipient chat, List<ReadMessage> messages) {
     long nowMs = client.plain().nowMs();
     boolean hasTimer =
@@ -177,12 +170,10 @@ final class Ingest {
     }
   }
 
-  /**
-   * Decrypts the stored messages whose keys have arrived. This also reports the still missing keys
-   * and the stored key requests to the key exchange. A message that fails keeps waiting.
-   *
-   * @param from earlier messages are skipped
-   */
+  /// Decrypts the stored messages whose keys have arrived. This also reports the still missing keys
+  /// and the stored key requests to the key exchange. A message that fails keeps waiting.
+  ///
+  /// @param from earlier messages are skipped
   void decryptWaiting(Recipient chat, Position from) {
     Position expiry = expiredBefore();
     List<StoredMessage> waiting =
@@ -210,16 +201,14 @@ final class Ingest {
     shareTimer(chat, opened);
   }
 
-  /**
-   * Whether to retry decryption. An expired message is retried only if its key has arrived, so that
-   * the key is not requested again.
-   */
+  /// Whether to retry decryption. An expired message is retried only if its key has arrived, so
+  /// that the key is not requested again.
   private boolean isWorthDecrypting(ReadMessage read, Position expiry) {
     return !Position.of(read.record()).isBefore(expiry)
         || read.isKeyMissing() && !client.openOffline(read.record()).isKeyMissing();
   }
 
-  /** Returns the position before which the nodes have deleted all messages. */
+  /// Returns the position before which the nodes have deleted all messages.
   Position expiredBefore() {
     long retentionMs = Math.max(Limits.RETENTION.toMillis(), await(client.retentionMs()));
     return Position.atTime(Math.max(0, client.plain().nowMs() - Hlc.DAY_MS - retentionMs));

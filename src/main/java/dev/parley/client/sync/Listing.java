@@ -23,12 +23,10 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Fetches the node's list of conversations into the store, and then the previews that are needed.
- */
+/// Fetches the node's list of conversations into the store, and then the previews that are needed.
 public final class Listing {
 
-  /** Limits the search for previews: the chats per listing, and the pages per chat. */
+  /// Limits the search for previews: the chats per listing, and the pages per chat.
   private static final int MAX_SEARCHED_CHATS = 32;
 
   private static final int MAX_STEPS = 4;
@@ -47,7 +45,7 @@ public final class Listing {
     this.storage = sync.storage;
   }
 
-  /** Lists the latest conversations. Returns false if the node has more. */
+  /// Lists the latest conversations. Returns false if the node has more.
   public boolean fetch(InboxFilter only, int limit) {
     String after = null;
     for (int left = limit; left > 0; left -= ReplicaApi.MAX_PAGE) {
@@ -74,18 +72,15 @@ public final class Listing {
     }
   }
 
-  /**
-   * Lists the message requests, and then the accepted conversations. The reverse order would miss a
-   * request that is accepted in between. Returns false if the node has more accepted conversations.
-   */
+  /// Lists the message requests, and then the accepted conversations. The reverse order would miss
+  /// a request that is accepted in between. Returns false if the node has more accepted
+  /// conversations.
   public boolean fetchBoth(int maxAccepted, int maxRequests) {
     fetch(InboxFilter.REQUESTS, maxRequests);
     return fetch(InboxFilter.ACCEPTED, maxAccepted);
   }
 
-  /**
-   * Stores a row of the node's list. Returns whether the node has lost the user's read position.
-   */
+  /// Stores a row of the node's list. Returns whether the node has lost the user's read position.
   private boolean store(Conversation row) {
     listed.put(row.recipient(), row);
     StoredChat before = storage.chats().get(row.recipient());
@@ -110,12 +105,12 @@ public final class Listing {
     return listed.containsKey(chat);
   }
 
-  /** The rows as the node has listed them, without previews. */
+  /// The rows as the node has listed them, without previews.
   public Collection<Conversation> rows() {
     return listed.values();
   }
 
-  /** Fetches a group's new ops, which also detects that the user is no longer a member. */
+  /// Fetches a group's new ops, which also detects that the user is no longer a member.
   public void fetchOps(Recipient.Group group) {
     GroupState state = sync.groupState(group);
     if (!has(group)
@@ -125,11 +120,9 @@ public final class Listing {
     }
   }
 
-  /**
-   * Ensures that a chat's newest user-visible message and its changes are stored.
-   *
-   * @param newestShown looks up that message's position in the store
-   */
+  /// Ensures that a chat's newest user-visible message and its changes are stored.
+  ///
+  /// @param newestShown looks up that message's position in the store
   public void fetchPreview(Recipient chat, Supplier<@Nullable Position> newestShown) {
     StoredChat known = storage.chats().get(chat);
     // Checks that the message of an earlier preview is still stored, since it may have disappeared.
@@ -152,10 +145,8 @@ public final class Listing {
     }
   }
 
-  /**
-   * Pages back to find a preview, when the newest record is a change or a control message, or was
-   * too long for the node's list.
-   */
+  /// Pages back to find a preview, when the newest record is a change or a control message, or was
+  /// too long for the node's list.
   private boolean search(Recipient chat, Supplier<@Nullable Position> newestShown) {
     if (++searchedChats > MAX_SEARCHED_CHATS) {
       return false;

@@ -27,11 +27,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Detects that a node has lost one of the user's joins, and rejoins by the stored invite link or
- * the group's listing. If the link has ended, an admin's device can re-upload the join.
- * Thread-safe.
- */
+/// Detects that a node has lost one of the user's joins, and rejoins by the stored invite link or
+/// the group's listing. If the link has ended, an admin's device can re-upload the join.
+/// Thread-safe.
 final class LostJoins {
 
   private final EncryptedClient client;
@@ -48,7 +46,7 @@ final class LostJoins {
     this.replacedKey = storage.document("replaced key");
   }
 
-  /** Keeps the link by which the user has joined a group or the network. */
+  /// Keeps the link by which the user has joined a group or the network.
   void remember(LinkPreview joined, JoinLink link) {
     Optional.ofNullable(joined.replaces())
         .ifPresent(lost -> replacedKey.update(_ -> lost.address()));
@@ -72,10 +70,8 @@ final class LostJoins {
         .map(url -> JoinLink.parse(new String(url.view(), StandardCharsets.UTF_8)));
   }
 
-  /**
-   * Returns the id of the user's network, even if the node lost the join before the device could
-   * read the roster.
-   */
+  /// Returns the id of the user's network, even if the node lost the join before the device could
+  /// read the roster.
   Optional<Hash> network() {
     return Optional.ofNullable(client.knownNetwork())
         .or(() ->
@@ -84,18 +80,14 @@ final class LostJoins {
                 .map(id -> Hash.of(id.view())));
   }
 
-  /**
-   * Deletes the stored link, so that a removed user does not rejoin if a later restore loses the
-   * removal.
-   */
+  /// Deletes the stored link, so that a removed user does not rejoin if a later restore loses the
+  /// removal.
   void forget(Hash chat) {
     links.child(chat.toHex()).update(_ -> Bytes.EMPTY);
   }
 
-  /**
-   * Whether a refusal indicates a lost join: the local ops make the user a member, and the node
-   * knows of no later removal.
-   */
+  /// Whether a refusal indicates a lost join: the local ops make the user a member, and the node
+  /// knows of no later removal.
   boolean isLost(Hash chat, ApiException refusal) {
     if (ApiException.isWaiting(refusal)) {
       // Treats the approval as lost if the local roster already admits the user.
@@ -112,7 +104,7 @@ final class LostJoins {
         && (!knowsRemoval || refusal.code().equals("not_member") && isAddMissing(chat, adds));
   }
 
-  /** Returns the user's effective adds, and those that arrived as events before their ancestors. */
+  /// Returns the user's effective adds, and those that arrived as events before their ancestors.
   private List<Hash> ownAdds(Hash chat, GroupState known) {
     Address self = client.plain().address();
     List<MemberOp> ops = client.knownGroupOps(chat);
@@ -128,10 +120,8 @@ final class LostJoins {
         .toList();
   }
 
-  /**
-   * Whether the node is missing the user's add. A lagging node may have an earlier removal, but not
-   * the add that followed.
-   */
+  /// Whether the node is missing the user's add. A lagging node may have an earlier removal, but
+  /// not the add that followed.
   private boolean isAddMissing(Hash group, List<Hash> adds) {
     Hash create =
         client.knownGroupOps(group).stream()
@@ -145,7 +135,7 @@ final class LostJoins {
     return missing.isEmpty() ? isMemberAgain(group) : !missing.contains(create);
   }
 
-  /** Checks the membership again, since the add may have been re-uploaded after the refusal. */
+  /// Checks the membership again, since the add may have been re-uploaded after the refusal.
   private boolean isMemberAgain(Hash group) {
     try {
       await(client.plain().groups().members(group, 1, null));
@@ -158,7 +148,7 @@ final class LostJoins {
     }
   }
 
-  /** Tries to rejoin a chat, and returns whether that succeeded. */
+  /// Tries to rejoin a chat, and returns whether that succeeded.
   boolean tryLink(Hash chat) {
     GroupState known = client.knownGroupState(chat);
     if (known != null && known.requireGroup().isListed()) {
@@ -183,10 +173,8 @@ final class LostJoins {
     }
   }
 
-  /**
-   * Whether to rejoin a link's group as well. The user may have joined the network by it, and left
-   * the group since.
-   */
+  /// Whether to rejoin a link's group as well. The user may have joined the network by it, and left
+  /// the group since.
   private boolean isStillMember(Hash group) {
     GroupState known = client.knownGroupState(group);
     return linkOf(group).isPresent()

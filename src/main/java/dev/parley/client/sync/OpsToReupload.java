@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Selects and orders the ops of a group that a device re-uploads to a node. */
+/// Selects and orders the ops of a group that a device re-uploads to a node.
 final class OpsToReupload {
 
   private final GroupState state;
 
-  /** The missing ops that are not in the result yet. */
+  /// The missing ops that are not in the result yet.
   private final Map<Hash, MemberOp> left = new HashMap<>();
 
   private OpsToReupload(GroupState state, List<MemberOp> missing) {
@@ -27,13 +27,11 @@ final class OpsToReupload {
     missing.forEach(op -> left.put(op.key(), op));
   }
 
-  /**
-   * Returns the missing ops that a node would accept, in topological order. A node accepts a join
-   * from a member only together with an admin's op that references it, so such ops form one unit.
-   *
-   * @param isAdmin whether the user is an admin of this group or of the network, and so may
-   *     re-upload any join
-   */
+  /// Returns the missing ops that a node would accept, in topological order. A node accepts a join
+  /// from a member only together with an admin's op that references it, so such ops form one unit.
+  ///
+  /// @param isAdmin whether the user is an admin of this group or of the network, and so may
+  ///   re-upload any join
   static List<List<MemberOp>> of(GroupState state, List<MemberOp> missing, boolean isAdmin) {
     OpsToReupload plan = new OpsToReupload(state, missing);
     Set<Hash> revokers = Set.copyOf(state.revokers().values());
@@ -51,10 +49,8 @@ final class OpsToReupload {
     return state.limitedOps().contains(op.key());
   }
 
-  /**
-   * Sorts ops topologically, including their missing ancestors. Iterative, since a long chain would
-   * overflow the stack.
-   */
+  /// Sorts ops topologically, including their missing ancestors. Iterative, since a long chain
+  /// would overflow the stack.
   private List<MemberOp> withAncestors(List<MemberOp> ops) {
     List<MemberOp> ordered = new ArrayList<>();
     for (Deque<MemberOp> stack = new ArrayDeque<>(ops); !stack.isEmpty(); ) {
@@ -72,10 +68,8 @@ final class OpsToReupload {
     return ordered;
   }
 
-  /**
-   * Groups each join with the first op that references it. A join depends only on its link's add,
-   * so it can be deferred.
-   */
+  /// Groups each join with the first op that references it. A join depends only on its link's add,
+  /// so it can be deferred.
   private List<List<MemberOp>> inUnits(List<MemberOp> ordered) {
     Map<Hash, MemberOp> joins = new LinkedHashMap<>();
     ordered.stream().filter(this::isJoin).forEach(join -> joins.put(join.key(), join));

@@ -22,36 +22,30 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads renewals: copies of the signed records of a pinned text and of its last edit. */
+/// Reads renewals: copies of the signed records of a pinned text and of its last edit.
 final class Renewals {
 
   private static final int TYPE = 20;
   private static final int PAGE = 50;
 
-  /**
-   * Bounds the pagination against a malicious node. No member can fill this many pages within the
-   * default quota.
-   */
+  /// Bounds the pagination against a malicious node. No member can fill this many pages within the
+  /// default quota.
   private static final int MAX_PAGES = 50_000;
 
-  /**
-   * The maximum size of the renewals kept for one pin. Only records by the pinned text's author
-   * count towards it.
-   */
+  /// The maximum size of the renewals kept for one pin. Only records by the pinned text's author
+  /// count towards it.
   private static final int MAX_BYTES = 16_000_000;
 
   private static final int RECORD_BYTES = 512;
 
-  /** How much later than its renewal a record may be signed. */
+  /// How much later than its renewal a record may be signed.
   private static final long MAX_AHEAD_MS = 60_000;
 
   private Renewals() {}
 
-  /**
-   * Returns the verified text of a pin and the renewed changes by its author, or nothing.
-   *
-   * @param cutoffMs earlier renewals are ignored: they could have outlived the delete of the text
-   */
+  /// Returns the verified text of a pin and the renewed changes by its author, or nothing.
+  ///
+  /// @param cutoffMs earlier renewals are ignored: they could have outlived the delete of the text
   static List<Message> fetch(ParleyClientImpl client, Hash group, Hash pin, long cutoffMs) {
     MessageFilter filter =
         MessageFilter.latest(PAGE)
@@ -79,7 +73,7 @@ final class Renewals {
     return List.copyOf(found.values());
   }
 
-  /** Fetches the pages lazily, since any member can bury the real renewals under junk. */
+  /// Fetches the pages lazily, since any member can bury the real renewals under junk.
   private static Stream<Message> records(
       ParleyClientImpl client, Hash group, MessageFilter filter) {
     Recipient chat = new Recipient.Group(group);
@@ -95,10 +89,8 @@ final class Renewals {
         .flatMap(renewal -> recordIn(renewal).stream());
   }
 
-  /**
-   * Keeps only the pinned text and its edits. No node has authorized the record inside a renewal,
-   * so a removed key could have signed it, for example as a delete.
-   */
+  /// Keeps only the pinned text and its edits. No node has authorized the record inside a renewal,
+  /// so a removed key could have signed it, for example as a delete.
   static List<ReadMessage> textAndEdits(Hash pin, List<ReadMessage> renewed) {
     return renewed.stream()
         .filter(read ->
@@ -109,10 +101,8 @@ final class Renewals {
         .toList();
   }
 
-  /**
-   * Parses the record in a renewal. Its JSON and its date are arbitrary, since no node has checked
-   * them.
-   */
+  /// Parses the record in a renewal. Its JSON and its date are arbitrary, since no node has checked
+  /// them.
   private static Optional<Message> recordIn(Message renewal) {
     try {
       return Optional.of(renewal)

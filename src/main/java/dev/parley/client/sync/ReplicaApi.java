@@ -34,18 +34,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The HTTP requests by which a device lists, compares and re-uploads records. Signatures are
- * verified lazily, since the device already has most of the listed messages.
- */
+/// The HTTP requests by which a device lists, compares and re-uploads records. Signatures are
+/// verified lazily, since the device already has most of the listed messages.
 final class ReplicaApi {
 
-  /** The most chats that a node compares at once, and the most rows of a page. */
+  /// The most chats that a node compares at once, and the most rows of a page.
   static final int MAX_COMPARED = 256;
 
   static final int MAX_PAGE = 500;
 
-  /** A sanity limit on range digests, above what a node returns for one request. */
+  /// A sanity limit on range digests, above what a node returns for one request.
   private static final int MAX_PARTS = 2_000;
 
   private static final int MAX_ASKED = 2_000;
@@ -58,10 +56,10 @@ final class ReplicaApi {
     this.client = client;
   }
 
-  /** An unverified message from a node's listing. */
+  /// An unverified message from a node's listing.
   record Listed(JsonObject json) {
 
-    /** Returns the message's position as the node claims it. */
+    /// Returns the message's position as the node claims it.
     @Nullable Position position() {
       try {
         return Position.of(
@@ -71,10 +69,8 @@ final class ReplicaApi {
       }
     }
 
-    /**
-     * Returns the message if its author has signed it for this chat, and otherwise adds an entry to
-     * {@code rejected}.
-     */
+    /// Returns the message if its author has signed it for this chat, and otherwise adds an entry
+    /// to `rejected`.
     @Nullable Message verify(Recipient chat, Address self, List<Rejected> rejected) {
       try {
         return ResponseReader.message(json, chat.chat(self), chat instanceof Recipient.Peer);
@@ -87,11 +83,11 @@ final class ReplicaApi {
     }
   }
 
-  /** All messages that a node lists in {@code [from, before)}. */
+  /// All messages that a node lists in `[from, before)`.
   record Page(
       List<Listed> messages, Position from, Position before, @Nullable ReadPosition peerRead) {}
 
-  /** Fetches the newest messages in {@code [floor, before)}. */
+  /// Fetches the newest messages in `[floor, before)`.
   Page page(Recipient chat, Position floor, Position before, int limit) {
     String query = SignedRequests.page(limit, cursorOf(before)) + "&from_ts=" + floor.timeMs();
     return await(
@@ -113,10 +109,8 @@ final class ReplicaApi {
     return before.equals(Position.END) ? null : before.toString();
   }
 
-  /**
-   * Returns the lower bound of a page or a digest range, which is the floor if the response has no
-   * {@code next}.
-   */
+  /// Returns the lower bound of a page or a digest range, which is the floor if the response has no
+  /// `next`.
   private static Position startOf(JsonObject json, Position floor, Position before) {
     Position start =
         json.getString("next") == null ? floor : Position.before(json.getString("next"));
@@ -133,24 +127,20 @@ final class ReplicaApi {
     return items;
   }
 
-  /**
-   * A request for the digests of a chat's range.
-   *
-   * @param ops the device's cursor in the group's ops, to also check for new ones
-   */
+  /// A request for the digests of a chat's range.
+  ///
+  /// @param ops the device's cursor in the group's ops, to also check for new ones
   record Query(Recipient chat, Position floor, Position before, @Nullable String ops) {}
 
-  /** The node's count and digest of the messages in {@code [from, before)}. */
+  /// The node's count and digest of the messages in `[from, before)`.
   record Part(Position from, Position before, int count, String hash) {}
 
-  /**
-   * The node's digests for one chat.
-   *
-   * @param parts newest first; empty if the node denies access to the chat
-   */
+  /// The node's digests for one chat.
+  ///
+  /// @param parts newest first; empty if the node denies access to the chat
   record Comparison(List<Part> parts, boolean hasNewOps) {}
 
-  /** Compares chats in one request. The node may leave out the last ones. */
+  /// Compares chats in one request. The node may leave out the last ones.
   List<Comparison> compare(List<Query> questions) {
     JsonObject body =
         JsonObject.of("chats", new JsonArray(questions.stream().map(ReplicaApi::json).toList()));
@@ -206,12 +196,10 @@ final class ReplicaApi {
     return new Comparison(parts, json.getBoolean("new_ops", false));
   }
 
-  /**
-   * A page of the user's conversations.
-   *
-   * @param rows without their previews
-   * @param newest the newest message of those chats for which the node has sent it
-   */
+  /// A page of the user's conversations.
+  ///
+  /// @param rows without their previews
+  /// @param newest the newest message of those chats for which the node has sent it
   record Inbox(ConversationPage rows, Map<Hash, Listed> newest) {}
 
   Inbox inbox(InboxFilter only, int limit, @Nullable String after) {
@@ -233,11 +221,9 @@ final class ReplicaApi {
                 }));
   }
 
-  /**
-   * Returns the ids of the records that the node is missing.
-   *
-   * @param kind {@code ops} or {@code messages}
-   */
+  /// Returns the ids of the records that the node is missing.
+  ///
+  /// @param kind `ops` or `messages`
   Set<Hash> missing(String kind, List<Hash> ids) {
     Set<Hash> missing = new HashSet<>();
     for (List<Hash> some : Chunks.of(ids, MAX_ASKED)) {
@@ -254,11 +240,9 @@ final class ReplicaApi {
     return missing;
   }
 
-  /**
-   * Re-uploads records, and returns the error code of each rejected one.
-   *
-   * @param units groups of records that must go into the same request
-   */
+  /// Re-uploads records, and returns the error code of each rejected one.
+  ///
+  /// @param units groups of records that must go into the same request
   Map<Hash, String> reupload(String kind, List<List<JsonObject>> units) {
     Map<Hash, String> refused = new HashMap<>();
     JsonArray records = new JsonArray();

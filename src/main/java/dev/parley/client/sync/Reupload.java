@@ -26,14 +26,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/**
- * Re-uploads records that a node is missing, for example after a restore from a backup: the ops on
- * this device, the user's own recent messages, and the deletes in her groups if she is an admin.
- * Thread-safe.
- */
+/// Re-uploads records that a node is missing, for example after a restore from a backup: the ops on
+/// this device, the user's own recent messages, and the deletes in her groups if she is an admin.
+/// Thread-safe.
 final class Reupload {
 
-  /** The error codes of permanent rejections, after which a record is not offered again. */
+  /// The error codes of permanent rejections, after which a record is not offered again.
   private static final Set<String> FINAL = Set.of("purged", "erased", "expired", "malformed");
 
   private static final int BATCH = 1_000;
@@ -48,10 +46,8 @@ final class Reupload {
     this.self = client.plain().address();
   }
 
-  /**
-   * Re-uploads the missing records of all chats. Returns false if some were rejected and should be
-   * retried.
-   */
+  /// Re-uploads the missing records of all chats. Returns false if some were rejected and should be
+  /// retried.
   synchronized boolean offerAll() {
     List<Hash> groups = new ArrayList<>();
     // The roster comes first, since the authorization of all other records depends on it.
@@ -63,10 +59,8 @@ final class Reupload {
     return offerMessages(null) && opsAccepted;
   }
 
-  /**
-   * Re-uploads the records of one chat in which the node has lost messages. Best-effort, so that
-   * reads still succeed.
-   */
+  /// Re-uploads the records of one chat in which the node has lost messages. Best-effort, so that
+  /// reads still succeed.
   synchronized void offer(Recipient chat) {
     try {
       if (chat instanceof Recipient.Group group) {
@@ -111,9 +105,7 @@ final class Reupload {
     return state != null && state.membership(self).isAdmin();
   }
 
-  /**
-   * @param chat null for all chats
-   */
+  /// @param chat null for all chats
   private boolean offerMessages(@Nullable Hash chat) {
     SignedCopies signed = sync.storage.signed();
     boolean allAccepted = true;

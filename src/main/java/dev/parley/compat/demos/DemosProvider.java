@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Adds the roles and settings of the Demos servers to a node, and repairs their mail store. */
+/// Adds the roles and settings of the Demos servers to a node, and repairs their mail store.
 public final class DemosProvider implements ExtensionProvider {
 
   static final String SIGNALING = "demos-signaling";

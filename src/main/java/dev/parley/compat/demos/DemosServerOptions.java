@@ -16,24 +16,20 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Options of the servers for Demos clients. Start from {@link #NONE}, add the servers that shall
- * run, and pass the result to {@link NodeOptions#withExtensions}.
- *
- * @param keeping limits of the messages that both store
- */
+/// Options of the servers for Demos clients. Start from [#NONE], add the servers that shall run,
+/// and pass the result to [NodeOptions#withExtensions].
+///
+/// @param keeping limits of the messages that both store
 public record DemosServerOptions(
     @Nullable SignalingServerOptions signaling,
     @Nullable L2psServerOptions l2ps,
     MailRetention keeping)
     implements Extension {
 
-  /**
-   * The retention and size limits of the mail store, as in {@link MailOptions}.
-   *
-   * @param letters the retention of messages, delivered or not
-   * @param log the retention of the audit log; zero for unlimited
-   */
+  /// The retention and size limits of the mail store, as in [MailOptions].
+  ///
+  /// @param letters the retention of messages, delivered or not
+  /// @param log the retention of the audit log; zero for unlimited
   public record MailRetention(
       Duration letters, Duration log, int boxLimit, int conversationLimit, int nameLimit) {
 
@@ -50,7 +46,7 @@ public record DemosServerOptions(
     }
   }
 
-  /** Options with both Demos servers disabled. */
+  /// Options with both Demos servers disabled.
   public static final DemosServerOptions NONE =
       new DemosServerOptions(null, null, MailRetention.DEFAULT);
 
@@ -91,7 +87,7 @@ public record DemosServerOptions(
     return new DemosServers(vertx, this, options, key, meters);
   }
 
-  /** Returns the socket limits of the enabled servers. */
+  /// Returns the socket limits of the enabled servers.
   private Stream<SocketLimits> limits() {
     return Stream.concat(
         Stream.ofNullable(signaling).map(server -> server.sockets().limits()),

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a node's servers for Demos clients, and the mail store that they share. */
+/// Runs a node's servers for Demos clients, and the mail store that they share.
 final class DemosServers implements Extension.Servers {
 
   private final Vertx vertx;
@@ -76,7 +76,7 @@ final class DemosServers implements Extension.Servers {
     return requireNonNull(mail).warnings();
   }
 
-  /** Disconnects the clients, then closes the mail store. */
+  /// Disconnects the clients, then closes the mail store.
   @Override
   public Future<Void> close() {
     return Future.join(deployments.stream().map(vertx::undeploy).toList())

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the tables {@code [demos.…]} of the settings. */
+/// Reads the tables `[demos.…]` of the settings.
 final class DemosSettings {
 
   private static final int MAX = 1_000_000;

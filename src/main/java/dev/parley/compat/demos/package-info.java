@@ -1,4 +1,4 @@
-/** The Demos messaging servers, an optional extension of the node. */
+/// The Demos messaging servers, an optional extension of the node.
 @NullMarked
 package dev.parley.compat.demos;
 

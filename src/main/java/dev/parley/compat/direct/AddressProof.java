@@ -9,10 +9,8 @@ import dev.parley.protocol.records.SigningString;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/**
- * Proves that the owner of an address is at one end of this session. The signature covers the end,
- * the address and both ephemeral keys, so it is useless in other sessions.
- */
+/// Proves that the owner of an address is at one end of this session. The signature covers the end,
+/// the address and both ephemeral keys, so it is useless in other sessions.
 record AddressProof(boolean listener, byte[] prover, byte[] verifier) {
 
   Proof by(SigningKey key) {
@@ -20,9 +18,7 @@ record AddressProof(boolean listener, byte[] prover, byte[] verifier) {
     return new Proof(listener, address, key.sign(SigningString.PLAIN, text(address)));
   }
 
-  /**
-   * Verifies an address proof. It may load a native library, so do not call it on an event loop.
-   */
+  /// Verifies an address proof. It may load a native library, so do not call it on an event loop.
   boolean holds(Proof proof) {
     return proof.listener() == listener
         && new Signatures(Secp256k1.load())

@@ -5,12 +5,10 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Signature;
 import io.vertx.core.buffer.Buffer;
 
-/**
- * The control messages that two Parley peers exchange in addition to text. Numbers are big-endian.
- */
+/// The control messages that two Parley peers exchange in addition to text. Numbers are big-endian.
 sealed interface ControlMessage {
 
-  /** The first control message, sent once the peer is known to run Parley. */
+  /// The first control message, sent once the peer is known to run Parley.
   record Hello() implements ControlMessage {}
 
   record Proof(boolean listener, Address address, Signature signature) implements ControlMessage {}
@@ -21,7 +19,7 @@ sealed interface ControlMessage {
 
   record Goodbye() implements ControlMessage {}
 
-  /** A message of a newer version, to be ignored. */
+  /// A message of a newer version, to be ignored.
   record Unknown() implements ControlMessage {}
 
   int VERSION = 1;
@@ -30,11 +28,9 @@ sealed interface ControlMessage {
     return Encoding.of(this).getBytes();
   }
 
-  /**
-   * Decodes a control message.
-   *
-   * @throws MalformedException if it is invalid
-   */
+  /// Decodes a control message.
+  ///
+  /// @throws MalformedException if it is invalid
   static ControlMessage decode(byte[] text) {
     try {
       return Encoding.read(Buffer.buffer(text));
@@ -43,7 +39,7 @@ sealed interface ControlMessage {
     }
   }
 
-  /** The wire format of control messages: a type, fixed-size fields, and a variable-length tail. */
+  /// The wire format of control messages: a type, fixed-size fields, and a variable-length tail.
   final class Encoding {
 
     private static final int RESERVED_HELLO_BYTES = 9;

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 
-/** Opens direct sessions to a listening p2p-chat or Parley peer. */
+/// Opens direct sessions to a listening p2p-chat or Parley peer.
 public final class DirectClient {
 
   private static final int MAX_ADDRESSES = 8;
@@ -34,7 +34,7 @@ public final class DirectClient {
                 .setTcpNoDelay(true));
   }
 
-  /** Opens a session; the addresses of a DNS name are tried one after the other. */
+  /// Opens a session; the addresses of a DNS name are tried one after the other.
   public static Future<DirectSession> connect(
       Vertx vertx, String host, int port, DirectOptions options) {
     DirectClient client = new DirectClient(vertx, port, options);

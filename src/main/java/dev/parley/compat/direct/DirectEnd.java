@@ -1,15 +1,13 @@
 package dev.parley.compat.direct;
 
-/** How a session ended. */
+/// How a session ended.
 public enum DirectEnd {
-  /** This side closed the session. */
+  /// This side closed the session.
   LEFT(true, "the session was closed"),
-  /** The peer closed the session. */
+  /// The peer closed the session.
   PEER_LEFT(true, "the other side closed the connection"),
-  /**
-   * The connection ended without the close message that Parley always sends, so data may be
-   * truncated.
-   */
+  /// The connection ended without the close message that Parley always sends, so data may be
+  /// truncated.
   NO_GOODBYE(false, "the connection was cut: what the other side said last may be missing"),
   CUT_OFF(false, "the connection ended in the middle of a message"),
   RESET(false, "the connection was reset"),

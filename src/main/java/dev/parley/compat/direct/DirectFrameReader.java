@@ -4,10 +4,8 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Splits received bytes into keys and frames. The buffer grows with the received bytes, not with a
- * claimed length, up to one frame and one read.
- */
+/// Splits received bytes into keys and frames. The buffer grows with the received bytes, not with a
+/// claimed length, up to one frame and one read.
 final class DirectFrameReader {
 
   static final int HEADER_LENGTH = 2;
@@ -39,7 +37,7 @@ final class DirectFrameReader {
     to = kept;
   }
 
-  /** Consumes this many bytes; returns null if they have not all arrived. */
+  /// Consumes this many bytes; returns null if they have not all arrived.
   byte @Nullable [] take(int count) {
     if (available() < count) {
       return null;
@@ -49,7 +47,7 @@ final class DirectFrameReader {
     return taken;
   }
 
-  /** The payload of the next frame; null if it is incomplete. */
+  /// The payload of the next frame; null if it is incomplete.
   byte @Nullable [] nextPayload() {
     if (available() < HEADER_LENGTH) {
       return null;
@@ -62,7 +60,7 @@ final class DirectFrameReader {
     return take(length);
   }
 
-  /** Returns the buffer's capacity. */
+  /// Returns the buffer's capacity.
   int room() {
     return bytes.length;
   }
@@ -71,7 +69,7 @@ final class DirectFrameReader {
     return to - from;
   }
 
-  /** Whether a frame with content is incomplete; a header alone doesn't count. */
+  /// Whether a frame with content is incomplete; a header alone doesn't count.
   boolean isInsideFrame() {
     return available() != 0 && available() != HEADER_LENGTH;
   }

@@ -4,10 +4,10 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 
-/** Encrypts and sends frames, with a limit on the bytes queued for a slow peer. */
+/// Encrypts and sends frames, with a limit on the bytes queued for a slow peer.
 final class DirectFrameWriter {
 
-  /** The bytes queued for a slow reader, beyond which sending fails. */
+  /// The bytes queued for a slow reader, beyond which sending fails.
   private static final int MAX_UNREAD = 1024 * 1024;
 
   private final NetSocket socket;
@@ -54,7 +54,7 @@ final class DirectFrameWriter {
     return ended;
   }
 
-  /** Whether the sender should wait (backpressure). */
+  /// Whether the sender should wait (backpressure).
   boolean isFull() {
     return socket.writeQueueFull();
   }

@@ -9,7 +9,7 @@ import io.vertx.core.net.NetSocket;
 import java.security.SecureRandom;
 import java.util.Arrays;
 
-/** The key exchange of a session: each side sends an ephemeral key and reads the other one. */
+/// The key exchange of a session: each side sends an ephemeral key and reads the other one.
 final class DirectHandshake {
 
   private final Vertx vertx;
@@ -33,7 +33,7 @@ final class DirectHandshake {
     deadline = vertx.setTimer(timeoutMillis, _ -> fail("the other side sent no key in time"));
   }
 
-  /** Does the key exchange on a socket; a failure closes it. */
+  /// Does the key exchange on a socket; a failure closes it.
   static Future<DirectSession> on(
       Vertx vertx, NetSocket socket, boolean listener, DirectOptions options) {
     DirectHandshake exchange = new DirectHandshake(vertx, socket, listener, options);

@@ -5,7 +5,7 @@ import dev.parley.compat.direct.ControlMessage.Proof;
 import dev.parley.crypto.SigningKey;
 import java.util.Optional;
 
-/** Authenticates two Parley peers of a direct session, by exchanging address proofs. */
+/// Authenticates two Parley peers of a direct session, by exchanging address proofs.
 final class DirectHello {
 
   private final DirectSession session;
@@ -28,10 +28,8 @@ final class DirectHello {
         key -> session.vertx().executeBlocking(() -> own.by(key)).onSuccess(session::control));
   }
 
-  /**
-   * Verifies the peer's address proof. Only the first of a session is checked, since verification
-   * is expensive.
-   */
+  /// Verifies the peer's address proof. Only the first of a session is checked, since verification
+  /// is expensive.
   void check(Proof proof) {
     if (proofSeen) {
       return;

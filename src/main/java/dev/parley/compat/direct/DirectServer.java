@@ -12,12 +12,12 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accepts sessions, up to a limit. */
+/// Accepts sessions, up to a limit.
 public final class DirectServer {
 
   private static final Logger LOG = LoggerFactory.getLogger(DirectServer.class);
 
-  /** The maximum of concurrent key exchanges; beyond it the oldest is dropped. */
+  /// The maximum of concurrent key exchanges; beyond it the oldest is dropped.
   private static final int MAX_KEY_EXCHANGES = 16;
 
   private final Vertx vertx;
@@ -37,12 +37,10 @@ public final class DirectServer {
             .connectHandler(this::connected);
   }
 
-  /**
-   * Listens for direct sessions.
-   *
-   * @param port 0 for a free one
-   * @param handler receives each session after its key exchange
-   */
+  /// Listens for direct sessions.
+  ///
+  /// @param port 0 for a free one
+  /// @param handler receives each session after its key exchange
   public static Future<DirectServer> listen(
       Vertx vertx, String host, int port, DirectOptions options, Handler<DirectSession> handler) {
     DirectServer server = new DirectServer(vertx, options, handler);
@@ -57,7 +55,7 @@ public final class DirectServer {
     return server.actualPort();
   }
 
-  /** Stops listening, and ends the sessions. */
+  /// Stops listening, and ends the sessions.
   public Future<Void> close() {
     return server.close();
   }

@@ -23,20 +23,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An encrypted direct session with a p2p-chat or Parley peer. Reading starts when a handler is set.
- * Thread-safe; events are delivered on the session's context.
- */
+/// An encrypted direct session with a p2p-chat or Parley peer. Reading starts when a handler is
+/// set. Thread-safe; events are delivered on the session's context.
 public final class DirectSession {
 
-  /** The longest text that fits into a frame, in bytes of UTF-8. */
+  /// The longest text that fits into a frame, in bytes of UTF-8.
   public static final int MAX_TEXT = DirectFrameReader.MAX_PAYLOAD - NaclBox.OVERHEAD;
 
   private static final int TOLD_ONE_BY_ONE = 5;
   private static final int TOLD_THEN = 25;
   private static final long CLOSE_TIMEOUT_MILLIS = 2_000;
 
-  /** The number of corrupt frames after which a session ends. */
+  /// The number of corrupt frames after which a session ends.
   private static final int MAX_DAMAGED = 100;
 
   private final Vertx vertx;
@@ -92,7 +90,7 @@ public final class DirectSession {
     socket.closeHandler(_ -> cut());
   }
 
-  /** Sets the event handler and starts reading. */
+  /// Sets the event handler and starts reading.
   public DirectSession handler(Handler<DirectEvent> handler) {
     onContext(() -> {
       this.handler = handler;
@@ -101,13 +99,13 @@ public final class DirectSession {
     return this;
   }
 
-  /** Sends a line of text; completes when it was written. */
+  /// Sends a line of text; completes when it was written.
   public Future<Void> send(String line) {
     byte[] text = line.getBytes(StandardCharsets.UTF_8);
     return onContext(() -> writer.write(NonceSequence.TEXT, text));
   }
 
-  /** Pauses event delivery, which applies backpressure to the peer. */
+  /// Pauses event delivery, which applies backpressure to the peer.
   public void pause() {
     onContext(this::pauseReading);
   }
@@ -119,7 +117,7 @@ public final class DirectSession {
     });
   }
 
-  /** The safety code: 40 digits, equal on both sides if there is no man in the middle. */
+  /// The safety code: 40 digits, equal on both sides if there is no man in the middle.
   public String safetyCode() {
     return safetyCode;
   }
@@ -128,17 +126,17 @@ public final class DirectSession {
     return socket.remoteAddress();
   }
 
-  /** Completes when the session ends, with the reason. */
+  /// Completes when the session ends, with the reason.
   public Future<DirectEnd> closed() {
     return closed.future();
   }
 
-  /** Closes the session after everything was sent. */
+  /// Closes the session after everything was sent.
   public Future<Void> close() {
     return leave(null);
   }
 
-  /** Sends a last line and closes the session. */
+  /// Sends a last line and closes the session.
   public Future<Void> leave(@Nullable String line) {
     return onContext(() -> part(line));
   }
@@ -294,7 +292,7 @@ public final class DirectSession {
     }
   }
 
-  /** Sends a control message; fails unless the peer runs Parley. */
+  /// Sends a control message; fails unless the peer runs Parley.
   Future<Void> control(ControlMessage control) {
     return classifier.isMarked()
         ? writer.write(NonceSequence.CONTROL, control.encode())
@@ -311,7 +309,7 @@ public final class DirectSession {
     return vertx;
   }
 
-  /** Closes the session immediately, without waiting for pending writes. */
+  /// Closes the session immediately, without waiting for pending writes.
   void shut(DirectEnd end) {
     if (!closed.future().isComplete()) {
       finish(end);
@@ -331,7 +329,7 @@ public final class DirectSession {
     }
   }
 
-  /** Handles the received frames before the end is reported. */
+  /// Handles the received frames before the end is reported.
   private void cut() {
     if (writer.isEnded() || isOpen()) {
       ended();

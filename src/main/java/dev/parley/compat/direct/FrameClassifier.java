@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Detects damaged, replayed and reflected frames. */
+/// Detects damaged, replayed and reflected frames.
 final class FrameClassifier {
 
   enum Flaw {
@@ -28,13 +28,11 @@ final class FrameClassifier {
     }
   }
 
-  /**
-   * The result for a frame.
-   *
-   * @param flaw null if the frame is valid
-   * @param kind one of {@link NonceSequence}
-   * @param missing the number of frames missing before this one
-   */
+  /// The result for a frame.
+  ///
+  /// @param flaw null if the frame is valid
+  /// @param kind one of [NonceSequence]
+  /// @param missing the number of frames missing before this one
   record Finding(@Nullable Flaw flaw, int kind, byte @Nullable [] text, long missing) {}
 
   private final NaclBox box;
@@ -42,7 +40,7 @@ final class FrameClassifier {
   private final NonceSequence theirs;
   private final int remembered;
 
-  /** The replay cache for peers without sequence numbers: the first 8 bytes of each nonce. */
+  /// The replay cache for peers without sequence numbers: the first 8 bytes of each nonce.
   private final Set<Long> seen = new HashSet<>();
 
   private boolean marked;
@@ -56,12 +54,12 @@ final class FrameClassifier {
     this.remembered = remembered;
   }
 
-  /** Whether the peer's nonces show that it runs Parley. */
+  /// Whether the peer's nonces show that it runs Parley.
   boolean isMarked() {
     return marked;
   }
 
-  /** Whether the replay protection for a peer without frame numbers is exhausted. */
+  /// Whether the replay protection for a peer without frame numbers is exhausted.
   boolean isExhausted() {
     return seen.size() >= remembered;
   }

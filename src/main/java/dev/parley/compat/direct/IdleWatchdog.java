@@ -2,13 +2,11 @@ package dev.parley.compat.direct;
 
 import dev.parley.compat.direct.DirectOptions.Deadlines;
 
-/**
- * Detects a peer that stalls mid-frame, and a Parley peer that has gone silent. Callers pass the
- * time in nanoseconds.
- */
+/// Detects a peer that stalls mid-frame, and a Parley peer that has gone silent. Callers pass the
+/// time in nanoseconds.
 final class IdleWatchdog {
 
-  /** How often to check within the shortest timeout. */
+  /// How often to check within the shortest timeout.
   static final int LOOKS = 6;
 
   private static final int SILENCES = 3;
@@ -35,7 +33,7 @@ final class IdleWatchdog {
     askedAt = now;
   }
 
-  /** Enables the idle timeout; returns false if it was already enabled. */
+  /// Enables the idle timeout; returns false if it was already enabled.
   boolean begin() {
     boolean first = !marked;
     marked = true;
@@ -46,12 +44,10 @@ final class IdleWatchdog {
     lastReceivedAt = now;
   }
 
-  /**
-   * Reports the progress of reading.
-   *
-   * @param completed whether a frame was completed
-   * @param unfinished whether another frame is incomplete
-   */
+  /// Reports the progress of reading.
+  ///
+  /// @param completed whether a frame was completed
+  /// @param unfinished whether another frame is incomplete
   void read(boolean completed, boolean unfinished, long now) {
     if (unfinished && (completed || !insideFrame)) {
       frameSince = now;
@@ -59,11 +55,9 @@ final class IdleWatchdog {
     insideFrame = unfinished;
   }
 
-  /**
-   * Checks the timeouts.
-   *
-   * @param listening whether this side is reading, so that silence is the other side's
-   */
+  /// Checks the timeouts.
+  ///
+  /// @param listening whether this side is reading, so that silence is the other side's
   Result checkTimeouts(boolean listening, long now) {
     if (insideFrame && now - frameSince > frame) {
       return Result.STALLED;

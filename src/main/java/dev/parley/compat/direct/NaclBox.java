@@ -13,17 +13,17 @@ import org.bouncycastle.math.ec.rfc7748.X25519;
 import org.bouncycastle.util.Pack;
 import org.jspecify.annotations.Nullable;
 
-/** NaCl's box over one shared key: X25519, HSalsa20, XSalsa20 and Poly1305, in easy layout. */
+/// NaCl's box over one shared key: X25519, HSalsa20, XSalsa20 and Poly1305, in easy layout.
 final class NaclBox {
 
   static final int KEY_LENGTH = 32;
   static final int NONCE_LENGTH = 24;
   static final int TAG_LENGTH = 16;
 
-  /** The bytes that encryption adds. */
+  /// The bytes that encryption adds.
   static final int OVERHEAD = NONCE_LENGTH + TAG_LENGTH;
 
-  /** "expand 32-byte k" as four little-endian words. */
+  /// "expand 32-byte k" as four little-endian words.
   private static final int[] SIGMA = {0x61707865, 0x3320646e, 0x79622d32, 0x6b206574};
 
   private static final int[] HSALSA_OUTPUT = {0, 5, 10, 15, 6, 7, 8, 9};
@@ -40,12 +40,10 @@ final class NaclBox {
     return publicKey;
   }
 
-  /**
-   * Computes the shared key of two keys.
-   *
-   * @throws DirectException if the other key is a low-order point, with which the shared secret is
-   *     always zero
-   */
+  /// Computes the shared key of two keys.
+  ///
+  /// @throws DirectException if the other key is a low-order point, with which the shared secret is
+  ///   always zero
   static NaclBox between(byte[] secret, byte[] theirs) {
     byte[] raw = new byte[KEY_LENGTH];
     if (!X25519.calculateAgreement(secret, 0, theirs, 0, raw, 0)) {
@@ -54,7 +52,7 @@ final class NaclBox {
     return new NaclBox(hSalsa20(raw));
   }
 
-  /** HSalsa20 with an input of zeros, as in {@code crypto_box_beforenm}. */
+  /// HSalsa20 with an input of zeros, as in `crypto_box_beforenm`.
   private static byte[] hSalsa20(byte[] raw) {
     int[] input = new int[16];
     for (int i = 0; i < 4; i++) {
@@ -73,7 +71,7 @@ final class NaclBox {
     return output;
   }
 
-  /** Encrypts a text into a frame: length, nonce, authentication tag and ciphertext. */
+  /// Encrypts a text into a frame: length, nonce, authentication tag and ciphertext.
   byte[] frame(byte[] nonce, byte[] text) {
     int length = OVERHEAD + text.length;
     byte[] frame = new byte[DirectFrameReader.HEADER_LENGTH + length];
@@ -89,7 +87,7 @@ final class NaclBox {
     return frame;
   }
 
-  /** Decrypts a payload; null if its tag is wrong. */
+  /// Decrypts a payload; null if its tag is wrong.
   byte @Nullable [] open(byte[] payload) {
     if (payload.length < OVERHEAD) {
       return null;
@@ -108,12 +106,12 @@ final class NaclBox {
     return text;
   }
 
-  /** Derives other keys: HMAC-SHA-256 with the shared key over a label and data. */
+  /// Derives other keys: HMAC-SHA-256 with the shared key over a label and data.
   byte[] derive(String label, byte[] first, byte[] second) {
     return Hmac.sha256(key, label.getBytes(StandardCharsets.US_ASCII), first, second);
   }
 
-  /** Exposes the shared key, for checks against test vectors. */
+  /// Exposes the shared key, for checks against test vectors.
   byte[] sharedKey() {
     return key.clone();
   }
@@ -124,10 +122,8 @@ final class NaclBox {
     return cipher;
   }
 
-  /**
-   * Creates the Poly1305 authenticator, keyed with the first 32 bytes of the key stream. The text
-   * uses the rest.
-   */
+  /// Creates the Poly1305 authenticator, keyed with the first 32 bytes of the key stream. The text
+  /// uses the rest.
   private static Poly1305 authenticator(XSalsa20Engine cipher) {
     byte[] once = new byte[KEY_LENGTH];
     cipher.processBytes(once, 0, once.length, once, 0);

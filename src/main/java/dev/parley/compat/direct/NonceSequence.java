@@ -8,17 +8,15 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates the nonces of one direction. A nonce contains the frame's number and kind, encrypted, so
- * it looks random to others. p2p-chat accepts any nonce and never notices. The tag covers kind,
- * number and direction; the number is masked by a value derived from the tag.
- */
+/// Creates the nonces of one direction. A nonce contains the frame's number and kind, encrypted, so
+/// it looks random to others. p2p-chat accepts any nonce and never notices. The tag covers kind,
+/// number and direction; the number is masked by a value derived from the tag.
 final class NonceSequence {
 
-  /** The frame kind for text, which any p2p-chat peer understands. */
+  /// The frame kind for text, which any p2p-chat peer understands.
   static final int TEXT = 0;
 
-  /** The frame kind for control messages between Parley peers. */
+  /// The frame kind for control messages between Parley peers.
   static final int CONTROL = 1;
 
   private static final String LABEL = "parley direct 1 marks";
@@ -30,7 +28,7 @@ final class NonceSequence {
 
   private final Mac mac;
 
-  /** The frame kind and sequence number hidden in a nonce. */
+  /// The frame kind and sequence number hidden in a nonce.
   record Mark(int kind, long number) {}
 
   NonceSequence(NaclBox box, byte[] sender, byte[] receiver) {
@@ -42,14 +40,14 @@ final class NonceSequence {
     }
   }
 
-  /** Creates the nonce of a frame; each number must be used once. */
+  /// Creates the nonce of a frame; each number must be used once.
   byte[] nonce(int kind, long number) {
     long value = (long) kind << COUNTER_BITS | number;
     byte[] tag = tag(value);
     return ByteBuffer.allocate(NaclBox.NONCE_LENGTH).putLong(value ^ mask(tag)).put(tag).array();
   }
 
-  /** Reads the nonce of a payload; null if it isn't one of this direction. */
+  /// Reads the nonce of a payload; null if it isn't one of this direction.
   @Nullable Mark read(byte[] payload) {
     byte[] tag = Arrays.copyOfRange(payload, MASK_LENGTH, NaclBox.NONCE_LENGTH);
     long value = ByteBuffer.wrap(payload).getLong() ^ mask(tag);

@@ -5,11 +5,9 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/**
- * The safety code: 40 digits that two people compare to rule out a man in the middle. An attacker
- * could try keys for both sides until the codes agree (birthday attack); with 132 bits that takes
- * about 2^66 tries.
- */
+/// The safety code: 40 digits that two people compare to rule out a man in the middle. An attacker
+/// could try keys for both sides until the codes agree (birthday attack); with 132 bits that takes
+/// about 2^66 tries.
 final class SafetyCode {
 
   private static final String LABEL = "parley direct 1 safety code";

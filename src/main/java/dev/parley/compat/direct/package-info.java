@@ -1,4 +1,4 @@
-/** Direct encrypted sessions between two users without a node, compatible with p2p-chat. */
+/// Direct encrypted sessions between two users without a node, compatible with p2p-chat.
 @NullMarked
 package dev.parley.compat.direct;
 

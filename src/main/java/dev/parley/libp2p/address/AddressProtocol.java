@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.regex.Pattern;
 
-/** The protocols that an address may name, with their codes in the multiformats table. */
+/// The protocols that an address may name, with their codes in the multiformats table.
 public enum AddressProtocol {
   IP4("ip4", 4, 4),
   TCP("tcp", 6, 2),
@@ -87,17 +87,17 @@ public enum AddressProtocol {
     return fixedLength != 0;
   }
 
-  /** The length of the binary value; negative if the length is written before the value. */
+  /// The length of the binary value; negative if the length is written before the value.
   int fixedLength() {
     return fixedLength;
   }
 
-  /** Whether this protocol's value is an IP address or a DNS name. */
+  /// Whether this protocol's value is an IP address or a DNS name.
   public boolean isHost() {
     return this == IP4 || this == IP6 || this == DNS || this == DNS4 || this == DNS6;
   }
 
-  /** Converts a multiaddress component's value from text to binary. */
+  /// Converts a multiaddress component's value from text to binary.
   byte[] write(String value) {
     return switch (this) {
       case IP4 -> IpText.readIp4(value);
@@ -111,7 +111,7 @@ public enum AddressProtocol {
     };
   }
 
-  /** Converts a multiaddress component's value from binary to text. */
+  /// Converts a multiaddress component's value from binary to text.
   String read(byte[] value) {
     return switch (this) {
       case IP4, IP6 -> NetUtil.bytesToIpAddress(value);
@@ -155,9 +155,7 @@ public enum AddressProtocol {
     throw new MalformedException("a certificate hash is written in base64url with a 'u' in front");
   }
 
-  /**
-   * Checks the form of a multihash (code, length, digest), not whether the hash function is known.
-   */
+  /// Checks the form of a multihash (code, length, digest), not whether the hash function is known.
   private static byte[] multihash(byte[] value) {
     if (value.length < 2) {
       throw new MalformedException("a certificate hash is a multihash");
@@ -180,7 +178,7 @@ public enum AddressProtocol {
     return value.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Decodes strict UTF-8, so that the value round-trips unchanged. */
+  /// Decodes strict UTF-8, so that the value round-trips unchanged.
   private static String text(byte[] value) {
     try {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(value)).toString();

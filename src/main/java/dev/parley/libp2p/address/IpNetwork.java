@@ -4,10 +4,8 @@ import dev.parley.base.MalformedException;
 import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A CIDR block, such as {@code 10.0.0.0/8}, or a single IP address. IPv4 addresses are stored as
- * IPv4-mapped IPv6, so both notations are equal.
- */
+/// A CIDR block, such as `10.0.0.0/8`, or a single IP address. IPv4 addresses are stored as
+/// IPv4-mapped IPv6, so both notations are equal.
 public record IpNetwork(long high, long low, int prefix) {
 
   private static final int IP4_PREFIX = 96;
@@ -25,7 +23,7 @@ public record IpNetwork(long high, long low, int prefix) {
     return bits <= 0 ? 0 : bits >= 64 ? -1 : -1L << 64 - bits;
   }
 
-  /** Reads {@code 192.168.0.0/16}, {@code fd00::/8}, or a single address. */
+  /// Reads `192.168.0.0/16`, `fd00::/8`, or a single address.
   public static IpNetwork parse(String text) {
     int slash = text.indexOf('/');
     IpNetwork ip = ofIp(slash < 0 ? text : text.substring(0, slash));
@@ -44,13 +42,13 @@ public record IpNetwork(long high, long low, int prefix) {
     return new IpNetwork(ip.high, ip.low, Integer.parseInt(bits) + 128 - most);
   }
 
-  /** The IP address of a multiaddress. */
+  /// The IP address of a multiaddress.
   public static @Nullable IpNetwork of(Multiaddr address) {
     String host = address.host();
     return host == null ? null : ofIp(host);
   }
 
-  /** Parses a single IP address; null if the text isn't one. */
+  /// Parses a single IP address; null if the text isn't one.
   public static @Nullable IpNetwork ofIp(String text) {
     byte[] ip = NetUtil.createByteArrayFromIpAddressString(text);
     if (ip == null) {
@@ -79,10 +77,8 @@ public record IpNetwork(long high, long low, int prefix) {
     return prefix >= IP4_PREFIX && high == 0 && (low & 0xffff_ffff_0000_0000L) == IP4_MARK;
   }
 
-  /**
-   * Returns the block that an ISP usually assigns to one subscriber: an IPv4 address, or an IPv6
-   * /64.
-   */
+  /// Returns the block that an ISP usually assigns to one subscriber: an IPv4 address, or an IPv6
+  /// /64.
   public IpNetwork ofOneCustomer() {
     return isIp4() ? this : new IpNetwork(high, low, Math.min(prefix, 64));
   }

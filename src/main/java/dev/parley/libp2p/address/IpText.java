@@ -5,10 +5,8 @@ import io.netty.util.NetUtil;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Parses IP addresses without a DNS query. It is stricter than Netty, which also accepts brackets,
- * zones, and the leading zeros that some parsers take for octal.
- */
+/// Parses IP addresses without a DNS query. It is stricter than Netty, which also accepts brackets,
+/// zones, and the leading zeros that some parsers take for octal.
 final class IpText {
 
   private static final String DOTTED = "(0|[1-9]\\d{0,2})(\\.(0|[1-9]\\d{0,2})){3}";
@@ -22,7 +20,7 @@ final class IpText {
     return read(text, IP4);
   }
 
-  /** Parses an IPv6 address in any form of RFC 4291, section 2.2. */
+  /// Parses an IPv6 address in any form of RFC 4291, section 2.2.
   static byte[] readIp6(String text) {
     Matcher mixed = IP6_WITH_IP4.matcher(text);
     if (!mixed.matches()) {

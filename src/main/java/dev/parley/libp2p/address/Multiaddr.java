@@ -17,27 +17,23 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A multiaddress, such as {@code /ip4/127.0.0.1/tcp/4001/p2p/16Uiu2…}. All common protocols are
- * parsed and printed; TCP and WebSocket are dialled.
- */
+/// A multiaddress, such as `/ip4/127.0.0.1/tcp/4001/p2p/16Uiu2…`. All common protocols are parsed
+/// and printed; TCP and WebSocket are dialled.
 public final class Multiaddr {
 
-  /** The maximum encoded length, enough for a 255-character DNS name and a few protocols. */
+  /// The maximum encoded length, enough for a 255-character DNS name and a few protocols.
   public static final int MAX_LENGTH = 512;
 
   private static final int MAX_PARTS = 16;
 
-  /**
-   * The cached components of a short address. A long one is decoded at each use to save memory,
-   * since peers can make a host store thousands.
-   */
+  /// The cached components of a short address. A long one is decoded at each use to save memory,
+  /// since peers can make a host store thousands.
   private final @Nullable List<Part> shortParts;
 
-  /** The canonical binary encoding, which defines equality. */
+  /// The canonical binary encoding, which defines equality.
   private final byte[] encoded;
 
-  /** A multiaddress component: a protocol and its value, which may be empty. */
+  /// A multiaddress component: a protocol and its value, which may be empty.
   public record Part(AddressProtocol protocol, String value) {
 
     @Override
@@ -76,7 +72,7 @@ public final class Multiaddr {
     return new Multiaddr(parts);
   }
 
-  /** Parses a multiaddress from text, or converts a URL as {@link #ofUrl} does. */
+  /// Parses a multiaddress from text, or converts a URL as [#ofUrl] does.
   public static Multiaddr parseOrUrl(String text) {
     if (text.startsWith("/")) {
       return parse(text);
@@ -129,9 +125,7 @@ public final class Multiaddr {
             new Part(AddressProtocol.TCP, Integer.toString(socket.getPort()))));
   }
 
-  /**
-   * The TCP address of a host, written as in a URL: a name, an IPv4 address, or IPv6 in brackets.
-   */
+  /// The TCP address of a host, written as in a URL: a name, an IPv4 address, or IPv6 in brackets.
   public static Multiaddr tcp(String host, int port) {
     String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     String family =
@@ -139,12 +133,9 @@ public final class Multiaddr {
     return parse("/" + family + "/" + bare + "/tcp/" + port);
   }
 
-  /**
-   * The WebSocket address of a URL: {@code https://example.org} is {@code
-   * /dns/example.org/tcp/443/tls/ws}.
-   *
-   * @throws MalformedException if it is not a URL of HTTP or WebSocket
-   */
+  /// The WebSocket address of a URL: `https://example.org` is `/dns/example.org/tcp/443/tls/ws`.
+  ///
+  /// @throws MalformedException if it is not a URL of HTTP or WebSocket
   public static Multiaddr ofUrl(URI url) {
     return WebSocketAddress.of(url).multiaddr();
   }
@@ -172,7 +163,7 @@ public final class Multiaddr {
     return shortParts != null ? shortParts : List.copyOf(decodeParts(encoded));
   }
 
-  /** Returns the value of the first component with this protocol. */
+  /// Returns the value of the first component with this protocol.
   public @Nullable String value(AddressProtocol protocol) {
     for (Part part : parts()) {
       if (part.protocol() == protocol) {
@@ -182,28 +173,28 @@ public final class Multiaddr {
     return null;
   }
 
-  /** Returns the peer id of a trailing {@code /p2p/…} component. */
+  /// Returns the peer id of a trailing `/p2p/…` component.
   public @Nullable PeerId peer() {
     List<Part> parts = parts();
     Part last = parts.getLast();
     return last.protocol() == AddressProtocol.P2P ? PeerId.parse(last.value()) : null;
   }
 
-  /** Returns the address without a trailing {@code /p2p/…} component. */
+  /// Returns the address without a trailing `/p2p/…` component.
   public Multiaddr withoutPeer() {
     List<Part> parts = parts();
     boolean named = parts.size() > 1 && parts.getLast().protocol() == AddressProtocol.P2P;
     return named ? new Multiaddr(parts.subList(0, parts.size() - 1)) : this;
   }
 
-  /** Returns the address with this peer id appended, replacing any existing one. */
+  /// Returns the address with this peer id appended, replacing any existing one.
   public Multiaddr withPeer(PeerId peer) {
     List<Part> named = new ArrayList<>(withoutPeer().parts());
     named.add(new Part(AddressProtocol.P2P, peer.toString()));
     return new Multiaddr(named);
   }
 
-  /** Whether the address is an IP address or DNS name with a TCP port, and at most a peer id. */
+  /// Whether the address is an IP address or DNS name with a TCP port, and at most a peer id.
   public boolean isTcp() {
     List<Part> bare = withoutPeer().parts();
     return bare.size() == 2
@@ -211,18 +202,18 @@ public final class Multiaddr {
         && bare.get(1).protocol() == AddressProtocol.TCP;
   }
 
-  /** Whether this is a WebSocket address, with optional TLS and peer id. */
+  /// Whether this is a WebSocket address, with optional TLS and peer id.
   public boolean isWebSocket() {
     return WebSocketAddress.of(this) != null;
   }
 
-  /** Returns the IP address or DNS name of the first component. */
+  /// Returns the IP address or DNS name of the first component.
   public @Nullable String host() {
     Part first = parts().getFirst();
     return first.protocol().isHost() ? first.value() : null;
   }
 
-  /** The TCP port; -1 if there is none. */
+  /// The TCP port; -1 if there is none.
   public int port() {
     String port = value(AddressProtocol.TCP);
     return port == null ? -1 : Integer.parseInt(port);

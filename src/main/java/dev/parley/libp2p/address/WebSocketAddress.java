@@ -12,26 +12,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where a peer accepts WebSocket connections. It converts between URLs and multiaddresses.
- *
- * @param socket the TCP address to connect to
- * @param tls whether TLS is used
- * @param name the server's name in TLS and HTTP: the value of {@code /sni}, or the socket's host
- * @param path the path of the request: it begins with a slash, and is percent-encoded
- */
+/// Where a peer accepts WebSocket connections. It converts between URLs and multiaddresses.
+///
+/// @param socket the TCP address to connect to
+/// @param tls whether TLS is used
+/// @param name the server's name in TLS and HTTP: the value of `/sni`, or the socket's host
+/// @param path the path of the request: it begins with a slash, and is percent-encoded
 public record WebSocketAddress(Multiaddr socket, boolean tls, String name, String path) {
 
-  /** The valid protocol sequences after the TCP port of a WebSocket address. */
+  /// The valid protocol sequences after the TCP port of a WebSocket address.
   private static final Pattern LAYERS = Pattern.compile("(ws|wss|tls ws|tls sni ws)( http-path)?");
 
-  /**
-   * The allowed host names. They are restricted because they come from peers, and go into HTTP
-   * requests.
-   */
+  /// The allowed host names. They are restricted because they come from peers, and go into HTTP
+  /// requests.
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]+");
 
-  /** Reads a multiaddress; null if it is not one of WebSocket. A peer id is ignored. */
+  /// Reads a multiaddress; null if it is not one of WebSocket. A peer id is ignored.
   public static @Nullable WebSocketAddress of(Multiaddr address) {
     List<Part> parts = address.withoutPeer().parts();
     if (parts.size() < 3
@@ -63,12 +59,10 @@ public record WebSocketAddress(Multiaddr socket, boolean tls, String name, Strin
     return NAME.matcher(text).matches() || IpNetwork.ofIp(text) != null && !text.contains("%");
   }
 
-  /**
-   * Reads the URL of a node. A path gets a slash at its end, since a reverse proxy passes {@code
-   * /chat/} to the node as {@code /}, but may not pass {@code /chat}.
-   *
-   * @throws MalformedException if it is not a URL of HTTP or WebSocket
-   */
+  /// Reads the URL of a node. A path gets a slash at its end, since a reverse proxy passes `/chat/`
+  /// to the node as `/`, but may not pass `/chat`.
+  ///
+  /// @throws MalformedException if it is not a URL of HTTP or WebSocket
   public static WebSocketAddress of(URI url) {
     String scheme = url.getScheme() == null ? "" : url.getScheme().toLowerCase(Locale.ROOT);
     if (!scheme.matches("https?|wss?") || url.getHost() == null) {
@@ -85,7 +79,7 @@ public record WebSocketAddress(Multiaddr socket, boolean tls, String name, Strin
     return tls ? 443 : 80;
   }
 
-  /** Returns a copy with another TCP address, such as the result of DNS resolution. */
+  /// Returns a copy with another TCP address, such as the result of DNS resolution.
   public WebSocketAddress at(Multiaddr other) {
     return new WebSocketAddress(other, tls, name, path);
   }
@@ -103,13 +97,13 @@ public record WebSocketAddress(Multiaddr socket, boolean tls, String name, Strin
     return Multiaddr.parse(text.toString());
   }
 
-  /** The name and the port, as in a URL and in the header {@code Host}. */
+  /// The name and the port, as in a URL and in the header `Host`.
   public String authority() {
     String host = name.contains(":") ? "[" + name + "]" : name;
     return socket.port() == defaultPort(tls) ? host : host + ":" + socket.port();
   }
 
-  /** The URL, with {@code https} or {@code http}, and without a slash at its end. */
+  /// The URL, with `https` or `http`, and without a slash at its end.
   public String url() {
     return (tls ? "https://" : "http://") + authority() + path.replaceFirst("/$", "");
   }

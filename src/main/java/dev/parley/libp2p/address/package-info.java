@@ -1,4 +1,4 @@
-/** Multiaddresses and IP networks. */
+/// Multiaddresses and IP networks.
 @NullMarked
 package dev.parley.libp2p.address;
 

@@ -12,7 +12,7 @@ import dev.parley.libp2p.pubsub.Validation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Signs the host's messages and verifies those of others, by the signing policy. */
+/// Signs the host's messages and verifies those of others, by the signing policy.
 final class Authenticity {
 
   private static final byte[] PREFIX = "libp2p-pubsub:".getBytes(StandardCharsets.UTF_8);
@@ -30,7 +30,7 @@ final class Authenticity {
     this.loop = loop;
   }
 
-  /** Creates a message to publish, signed if the policy requires it. */
+  /// Creates a message to publish, signed if the policy requires it.
   EncodedMessage create(JoinedTopic topic, byte[] data) {
     PeerId self = key.peerId();
     if (!signed) {
@@ -48,10 +48,8 @@ final class Authenticity {
     return message;
   }
 
-  /**
-   * Whether a message has exactly the fields that the signing policy requires. This does not verify
-   * its signature.
-   */
+  /// Whether a message has exactly the fields that the signing policy requires. This does not
+  /// verify its signature.
   boolean hasRightFields(EncodedMessage message) {
     Parts parts = message.parts();
     if (!signed) {
@@ -71,14 +69,14 @@ final class Authenticity {
     }
   }
 
-  /** Describes the violation of the signing policy when {@link #hasRightFields} fails. */
+  /// Describes the violation of the signing policy when [#hasRightFields] fails.
   String wrongFields() {
     return signed
         ? "its gossip messages are not signed, and this network's are"
         : "its gossip messages name an author, and this network's are anonymous (StrictNoSign)";
   }
 
-  /** Verifies the publisher's signature. A key that isn't part of the peer id is in the message. */
+  /// Verifies the publisher's signature. A key that isn't part of the peer id is in the message.
   Validation verify(EncodedMessage message) {
     if (!signed) {
       return Validation.ACCEPT;

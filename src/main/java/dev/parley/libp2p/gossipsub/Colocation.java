@@ -8,15 +8,13 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The IP colocation factor (P6) of GossipSub peer scoring: counts the peers that share an IPv4
- * address or an IPv6 /64.
- */
+/// The IP colocation factor (P6) of GossipSub peer scoring: counts the peers that share an IPv4
+/// address or an IPv6 /64.
 final class Colocation {
 
   private static final int NETWORK_LENGTH = 8;
 
-  /** The number of peers with one address that is still normal. */
+  /// The number of peers with one address that is still normal.
   private static final int THRESHOLD = 10;
 
   private final ScoreOptions options;
@@ -26,7 +24,7 @@ final class Colocation {
     this.options = options;
   }
 
-  /** Returns the colocation key of an IP address; null if the text is not one. */
+  /// Returns the colocation key of an IP address; null if the text is not one.
   static @Nullable String group(@Nullable String host) {
     if (host == null || !host.contains(":")) {
       return host;
@@ -39,9 +37,7 @@ final class Colocation {
     }
   }
 
-  /**
-   * Registers a peer's IP address, and returns its colocation key; null if the address is exempt.
-   */
+  /// Registers a peer's IP address, and returns its colocation key; null if the address is exempt.
   @Nullable String enter(@Nullable String host) {
     if (host == null || options.colocationWeight() == 0 || isAllowed(host)) {
       return null;

@@ -12,10 +12,8 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A message in its encoded form, as a field of an RPC. It is encoded once and shared by all peers
- * that it is sent to.
- */
+/// A message in its encoded form, as a field of an RPC. It is encoded once and shared by all peers
+/// that it is sent to.
 final class EncodedMessage implements PubSubMessage {
 
   static final int FROM = 1;
@@ -38,15 +36,13 @@ final class EncodedMessage implements PubSubMessage {
   private @Nullable MessageId id;
   private Predicate<PeerId> alreadySent = _ -> false;
 
-  /** The reference count of outboxes that hold this message, for {@link OutboxBudget}. */
+  /// The reference count of outboxes that hold this message, for [OutboxBudget].
   int outboxes;
 
-  /**
-   * The fields of a message without its topic.
-   *
-   * @param source the array that contains the data
-   * @param dataLength the length of the data; -1 if absent
-   */
+  /// The fields of a message without its topic.
+  ///
+  /// @param source the array that contains the data
+  /// @param dataLength the length of the data; -1 if absent
   record Parts(
       byte @Nullable [] from,
       byte @Nullable [] source,
@@ -64,7 +60,7 @@ final class EncodedMessage implements PubSubMessage {
       return new Parts(from, source, dataFrom, dataLength, sequence, signature, key);
     }
 
-    /** A copy that doesn't reference the received array. */
+    /// A copy that doesn't reference the received array.
     private Parts detached() {
       return new Parts(from, null, 0, dataLength, sequence, signature, key);
     }
@@ -131,12 +127,12 @@ final class EncodedMessage implements PubSubMessage {
     return next;
   }
 
-  /** Returns the message as a protobuf field of an RPC, with tag and length. */
+  /// Returns the message as a protobuf field of an RPC, with tag and length.
   byte[] field() {
     return field;
   }
 
-  /** The signed bytes: a prefix and the message without signature and key. */
+  /// The signed bytes: a prefix and the message without signature and key.
   byte[] preimage(byte[] prefix) {
     byte[] preimage = Arrays.copyOf(prefix, prefix.length + signatureFrom - bodyFrom);
     System.arraycopy(field, bodyFrom, preimage, prefix.length, signatureFrom - bodyFrom);
@@ -167,7 +163,7 @@ final class EncodedMessage implements PubSubMessage {
     alreadySent = to;
   }
 
-  /** Whether the application knows that the publisher has sent this message directly to a peer. */
+  /// Whether the application knows that the publisher has sent this message directly to a peer.
   boolean wasSentTo(PeerId peer) {
     return alreadySent.test(peer);
   }

@@ -5,10 +5,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The fanout peers of a topic: they get this host's messages while it isn't subscribed itself. */
+/// The fanout peers of a topic: they get this host's messages while it isn't subscribed itself.
 final class Fanout {
 
-  /** How long the peers are kept after the last message. */
+  /// How long the peers are kept after the last message.
   private static final long LIFETIME_MILLIS = 60_000;
 
   private final JoinedTopic topic;
@@ -25,7 +25,7 @@ final class Fanout {
     return peers;
   }
 
-  /** Returns the fanout peers for a publish, and tops them up if necessary. */
+  /// Returns the fanout peers for a publish, and tops them up if necessary.
   Set<Peer> used() {
     lastPublished = context.loop().now();
     fill();

@@ -16,19 +16,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The GossipSub router: handles RPCs of peers and queues RPCs for them. It knows nothing about
- * streams.
- */
+/// The GossipSub router: handles RPCs of peers and queues RPCs for them. It knows nothing about
+/// streams.
 final class GossipRouter {
 
-  /** How long ids stay in the seen cache. */
+  /// How long ids stay in the seen cache.
   static final long SEEN_MILLIS = 120_000;
 
-  /** The capacity of the seen cache; the oldest ids are evicted early. */
+  /// The capacity of the seen cache; the oldest ids are evicted early.
   private static final int SEEN_IDS = 500_000;
 
-  /** How long a message may wait in an outbox. */
+  /// How long a message may wait in an outbox.
   private static final long STALE_MILLIS = 5_000;
 
   private final PeerId self;
@@ -100,7 +98,7 @@ final class GossipRouter {
     this.heartbeat = new Heartbeat(this, loop, options);
   }
 
-  /** Registers a connected pubsub peer. Messages for it are queued until its stream is open. */
+  /// Registers a connected pubsub peer. Messages for it are queued until its stream is open.
   Peer connected(PeerId id, @Nullable String host, boolean outbound, PeerLink link) {
     PeerStats stats = scores.connected(id, host);
     PeerOutbox outbox =
@@ -119,7 +117,7 @@ final class GossipRouter {
     return peer;
   }
 
-  /** Handles a new outbound stream to a peer, on which the subscriptions are sent first. */
+  /// Handles a new outbound stream to a peer, on which the subscriptions are sent first.
   void opened(Peer peer, Protocol protocol) {
     peer.protocol = protocol;
     topics.introduce(peer);
@@ -127,23 +125,19 @@ final class GossipRouter {
     drained(peer);
   }
 
-  /** Handles the loss of the outbound stream to a peer that is still connected. */
+  /// Handles the loss of the outbound stream to a peer that is still connected.
   void interrupted(Peer peer) {
     peer.outbox.interrupted(loop.now());
   }
 
-  /**
-   * Called when a peer has reopened its stream. It may have restarted while its old connection was
-   * still half-open, and then knows neither this host's subscriptions nor its backoffs.
-   */
+  /// Called when a peer has reopened its stream. It may have restarted while its old connection was
+  /// still half-open, and then knows neither this host's subscriptions nor its backoffs.
   void onStreamReopened(Peer peer) {
     peer.parted.clear();
     topics.repeat(peer);
   }
 
-  /**
-   * Assumes the protocol version of a peer's inbound stream until the outbound one is negotiated.
-   */
+  /// Assumes the protocol version of a peer's inbound stream until the outbound one is negotiated.
   void onInboundProtocol(Peer peer, Protocol protocol) {
     if (peer.link.isFull()) {
       peer.protocol = protocol;
@@ -163,12 +157,12 @@ final class GossipRouter {
     scores.disconnected(peer.stats);
   }
 
-  /** Flushes a peer's outbox when its stream is writable again. */
+  /// Flushes a peer's outbox when its stream is writable again.
   void drained(Peer peer) {
     sender.flush(peer);
   }
 
-  /** Handles an RPC, without its length prefix. */
+  /// Handles an RPC, without its length prefix.
   void received(Peer peer, byte[] encoded) {
     incoming.received(peer, encoded);
     if (outboxes.isExceeded()) {
@@ -177,16 +171,14 @@ final class GossipRouter {
     }
   }
 
-  /**
-   * Records that a partially received RPC was dropped for lack of memory. The peer is excused,
-   * since others may have caused the shortage.
-   */
+  /// Records that a partially received RPC was dropped for lack of memory. The peer is excused,
+  /// since others may have caused the shortage.
   void rpcDropped(Peer peer) {
     counters.throttled++;
     peer.excusedAt = loop.now();
   }
 
-  /** Handles an RPC that was skipped because it exceeds the size limit. */
+  /// Handles an RPC that was skipped because it exceeds the size limit.
   void tooLong(Peer peer, long length) {
     incoming.tooLong(peer, length);
   }
@@ -231,7 +223,7 @@ final class GossipRouter {
     return Future.failedFuture(new Libp2pException(reason, message));
   }
 
-  /** Leaves all topics, and notifies the peers whose streams are writable. */
+  /// Leaves all topics, and notifies the peers whose streams are writable.
   void close() {
     heartbeat.stop();
     List.copyOf(topics.all()).forEach(JoinedTopic::leave);

@@ -9,7 +9,7 @@ import dev.parley.libp2p.pubsub.TopicOptions;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** The GossipSub implementation of {@link PubSub} for a libp2p host. */
+/// The GossipSub implementation of [PubSub] for a libp2p host.
 public final class GossipSub implements PubSub {
 
   private final HostStreams streams;
@@ -20,10 +20,8 @@ public final class GossipSub implements PubSub {
     this.router = streams.router();
   }
 
-  /**
-   * Registers the protocol handlers, and starts tracking pubsub peers. Call it on the host's event
-   * loop.
-   */
+  /// Registers the protocol handlers, and starts tracking pubsub peers. Call it on the host's event
+  /// loop.
   public static PubSub start(Host host, GossipOptions options) {
     HostStreams streams = new HostStreams(host, options);
     streams.start();

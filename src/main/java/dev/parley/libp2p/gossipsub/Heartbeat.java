@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The periodic maintenance of a router, once a second while it has peers or messages. */
+/// The periodic maintenance of a router, once a second while it has peers or messages.
 final class Heartbeat {
 
-  /** The specification's period for reconnecting direct peers. */
+  /// The specification's period for reconnecting direct peers.
   private static final long DIRECT_MILLIS = 300_000;
 
-  /** The heartbeat slowdown factor of an idle router, which only has old state to expire. */
+  /// The heartbeat slowdown factor of an idle router, which only has old state to expire.
   private static final int IDLE_BEATS = 30;
 
   static final long INTERVAL_MILLIS = 1_000;
 
-  /** The delay of the first heartbeat. */
+  /// The delay of the first heartbeat.
   private static final long FIRST_MILLIS = 100;
 
   private final GossipRouter router;
@@ -40,7 +40,7 @@ final class Heartbeat {
     alarm.close();
   }
 
-  /** Restores the normal heartbeat interval. Call it when a peer connects. */
+  /// Restores the normal heartbeat interval. Call it when a peer connects.
   void wake() {
     if (isIdle) {
       alarm.within(INTERVAL_MILLIS);

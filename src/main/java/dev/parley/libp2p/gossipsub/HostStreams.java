@@ -18,24 +18,22 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connects a router to a host: finds the peers with pubsub and manages their streams. */
+/// Connects a router to a host: finds the peers with pubsub and manages their streams.
 final class HostStreams implements PeerListener, RouterHost {
 
   private static final Logger LOG = LoggerFactory.getLogger(HostStreams.class);
 
-  /**
-   * The pubsub stream limits. Inbound, they allow one stream per connection of a peer, plus a
-   * replacement.
-   */
+  /// The pubsub stream limits. Inbound, they allow one stream per connection of a peer, plus a
+  /// replacement.
   private static final StreamLimits LIMITS = new StreamLimits(8, 4);
 
-  /** How long to wait for identify before probing a peer's pubsub support by opening a stream. */
+  /// How long to wait for identify before probing a peer's pubsub support by opening a stream.
   private static final long IDENTIFY_MILLIS = 5_000;
 
-  /** The maximum number of concurrent dials to peers learned from peer exchange. */
+  /// The maximum number of concurrent dials to peers learned from peer exchange.
   private static final int MAX_DIALS = 8;
 
-  /** The time to live of addresses learned from peer exchange. */
+  /// The time to live of addresses learned from peer exchange.
   private static final long RECORD_MILLIS = 600_000;
 
   private final Host host;

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A joined topic with its subscribers, mesh and fanout. */
+/// A joined topic with its subscribers, mesh and fanout.
 final class JoinedTopic implements Topic {
 
   private final GossipRouter router;
@@ -64,12 +64,12 @@ final class JoinedTopic implements Topic {
     return nameBytes;
   }
 
-  /** Returns the keyed hash of the topic's name. */
+  /// Returns the keyed hash of the topic's name.
   long hash() {
     return hash;
   }
 
-  /** A small unique index among the joined topics. */
+  /// A small unique index among the joined topics.
   int index() {
     return index;
   }
@@ -82,7 +82,7 @@ final class JoinedTopic implements Topic {
     return subscribers;
   }
 
-  /** Subscribers that get all messages outside of the mesh: direct and FloodSub peers. */
+  /// Subscribers that get all messages outside of the mesh: direct and FloodSub peers.
   Set<Peer> outsideMesh() {
     return beside;
   }
@@ -117,7 +117,7 @@ final class JoinedTopic implements Topic {
     return fanout;
   }
 
-  /** Whether messages are received, not only published. */
+  /// Whether messages are received, not only published.
   boolean isSubscribed() {
     return options.subscribe() && !left;
   }
@@ -174,7 +174,7 @@ final class JoinedTopic implements Topic {
     }
   }
 
-  /** Returns a deterministic hash code, so that simulations are reproducible. */
+  /// Returns a deterministic hash code, so that simulations are reproducible.
   @Override
   public int hashCode() {
     return index;

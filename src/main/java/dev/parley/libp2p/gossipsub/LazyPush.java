@@ -7,27 +7,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * Lazy push: announces recent messages to peers outside of the mesh (IHAVE), and requests missing
- * ones (IWANT).
- */
+/// Lazy push: announces recent messages to peers outside of the mesh (IHAVE), and requests missing
+/// ones (IWANT).
 final class LazyPush {
 
-  /**
-   * The specification's max_ihave_messages: how many IHAVEs are processed per peer and heartbeat.
-   */
+  /// The specification's max_ihave_messages: how many IHAVEs are processed per peer and heartbeat.
   static final int MAX_ANNOUNCEMENTS = 10;
 
-  /** Dlazy: the minimum of peers that get IHAVEs. */
+  /// Dlazy: the minimum of peers that get IHAVEs.
   private static final int MIN_PEERS = 6;
 
-  /** The fraction of peers that get IHAVEs. */
+  /// The fraction of peers that get IHAVEs.
   private static final double GOSSIP_FACTOR = 0.25;
 
-  /** The timeout of a requested message. */
+  /// The timeout of a requested message.
   private static final long PROMISE_MILLIS = 3_000;
 
-  /** The maximum time from an IWANT until its IHAVE promise is detected as broken. */
+  /// The maximum time from an IWANT until its IHAVE promise is detected as broken.
   private static final long EXCUSE_MILLIS = PROMISE_MILLIS + Heartbeat.INTERVAL_MILLIS;
 
   private final MessageCache cache;
@@ -54,7 +50,7 @@ final class LazyPush {
     this.wake = wake;
   }
 
-  /** Handles IHAVEs: requests unknown messages, within the limit of a heartbeat. */
+  /// Handles IHAVEs: requests unknown messages, within the limit of a heartbeat.
   void announced(Peer peer, List<Announcement> announcements) {
     if (announcements.isEmpty()) {
       return;
@@ -90,7 +86,7 @@ final class LazyPush {
     wake.accept(peer);
   }
 
-  /** Handles an IWANT by sending the requested messages from the cache. */
+  /// Handles an IWANT by sending the requested messages from the cache.
   void wanted(Peer peer, List<MessageId> ids) {
     if (ids.isEmpty()) {
       return;
@@ -112,12 +108,12 @@ final class LazyPush {
     return scores.score(peer.stats) < Scores.GOSSIP_THRESHOLD;
   }
 
-  /** Fulfils the IHAVE promises for a message that has arrived. */
+  /// Fulfils the IHAVE promises for a message that has arrived.
   void arrived(MessageId id) {
     promises.fulfilled(id);
   }
 
-  /** Lowers the scores of peers that announced messages and didn't deliver them. */
+  /// Lowers the scores of peers that announced messages and didn't deliver them.
   void expirePromises() {
     promises.expire(
         loop.now(),
@@ -129,7 +125,7 @@ final class LazyPush {
         });
   }
 
-  /** Announces the latest messages of a topic to some peers outside of the mesh. */
+  /// Announces the latest messages of a topic to some peers outside of the mesh.
   void announce(JoinedTopic topic, List<MessageId> ids, Set<Peer> except) {
     if (ids.isEmpty()) {
       return;
@@ -149,7 +145,7 @@ final class LazyPush {
     }
   }
 
-  /** Announces to mesh peers the messages that were not forwarded to them. */
+  /// Announces to mesh peers the messages that were not forwarded to them.
   void announceWithheld(JoinedTopic topic) {
     topic
         .mesh()

@@ -2,7 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import java.util.Arrays;
 
-/** An open-addressing set of 64-bit hashes, using about 13 bytes per entry. */
+/// An open-addressing set of 64-bit hashes, using about 13 bytes per entry.
 final class LongSet {
 
   private static final int SMALLEST = 16;
@@ -36,7 +36,7 @@ final class LongSet {
     return size > 0 && table[find(table, value)] == value;
   }
 
-  /** Removes a number, and closes the gap in its probe sequence. */
+  /// Removes a number, and closes the gap in its probe sequence.
   void remove(long value) {
     if (value == 0) {
       hasZero = false;

@@ -12,28 +12,26 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * The mesh of a topic: the peers that exchange full messages with this host. Chooses them by score,
- * backoff and direction.
- */
+/// The mesh of a topic: the peers that exchange full messages with this host. Chooses them by
+/// score, backoff and direction.
 final class Mesh {
 
-  /** The specification's number of peers for opportunistic grafting. */
+  /// The specification's number of peers for opportunistic grafting.
   private static final int OPPORTUNISTIC_PEERS = 2;
 
-  /** The interval of opportunistic grafting. */
+  /// The interval of opportunistic grafting.
   private static final long OPPORTUNISTIC_MILLIS = 60_000;
 
-  /** A mesh with a lower median score grafts better peers. */
+  /// A mesh with a lower median score grafts better peers.
   private static final double OPPORTUNISTIC_THRESHOLD = 5;
 
-  /** From this score on, peer exchange is accepted from a peer. */
+  /// From this score on, peer exchange is accepted from a peer.
   private static final double EXCHANGE_THRESHOLD = 10;
 
   private static final long PRUNE_BACKOFF_MILLIS = 60_000;
   private static final long UNSUBSCRIBE_BACKOFF_MILLIS = 10_000;
 
-  /** A GRAFT within this time after a PRUNE counts as a flood. */
+  /// A GRAFT within this time after a PRUNE counts as a flood.
   private static final long GRAFT_FLOOD_MILLIS = 10_000;
 
   private final JoinedTopic topic;
@@ -62,42 +60,40 @@ final class Mesh {
     return backoffs;
   }
 
-  /**
-   * Schedules an IHAVE for a mesh peer instead of the full message; returns false if too many are
-   * pending.
-   */
+  /// Schedules an IHAVE for a mesh peer instead of the full message; returns false if too many are
+  /// pending.
   boolean withhold(Peer peer, MessageId id) {
     List<MessageId> ids = withheld.computeIfAbsent(peer, _ -> new ArrayList<>());
     return ids.size() < RpcReader.MAX_IDS && ids.add(id);
   }
 
-  /** The messages that were withheld from each peer since the last call. */
+  /// The messages that were withheld from each peer since the last call.
   Map<Peer, List<MessageId>> takeWithheld() {
     Map<Peer, List<MessageId>> taken = withheld;
     withheld = new LinkedHashMap<>();
     return taken;
   }
 
-  /** Grafts the initial mesh peers when the topic is joined. */
+  /// Grafts the initial mesh peers when the topic is joined.
   void open() {
     graftSome(options.degree(), _ -> true);
   }
 
-  /** Called when the topic is left: prunes all peers, with a backoff. */
+  /// Called when the topic is left: prunes all peers, with a backoff.
   void close() {
     for (Peer peer : List.copyOf(peers)) {
       prune(peer, UNSUBSCRIBE_BACKOFF_MILLIS, List.of());
     }
   }
 
-  /** Grafts a newly subscribed peer immediately if the mesh is too small. */
+  /// Grafts a newly subscribed peer immediately if the mesh is too small.
   void subscribed(Peer peer) {
     if (topic.isSubscribed() && peers.size() < options.low() && isCandidate(peer)) {
       graft(peer);
     }
   }
 
-  /** Removes a peer that has unsubscribed or disconnected from the mesh. */
+  /// Removes a peer that has unsubscribed or disconnected from the mesh.
   void remove(Peer peer) {
     if (peers.remove(peer)) {
       scores.pruned(peer.stats, topic);
@@ -105,14 +101,14 @@ final class Mesh {
     }
   }
 
-  /** Prunes an unresponsive peer from the mesh. */
+  /// Prunes an unresponsive peer from the mesh.
   void drop(Peer peer) {
     if (peers.contains(peer)) {
       refuse(peer, false);
     }
   }
 
-  /** Handles a peer's GRAFT, its request to join the mesh. */
+  /// Handles a peer's GRAFT, its request to join the mesh.
   void grafted(Peer peer) {
     if (!topic.isSubscribed() || peers.contains(peer)) {
       return;
@@ -147,7 +143,7 @@ final class Mesh {
     prune(peer, PRUNE_BACKOFF_MILLIS, tellOthers ? others(peer) : List.of());
   }
 
-  /** Handles a peer's PRUNE: removes it from the mesh, and starts a backoff. */
+  /// Handles a peer's PRUNE: removes it from the mesh, and starts a backoff.
   void pruned(Peer peer, Prune prune) {
     remove(peer);
     // Cancel a GRAFT that a subscription in the same RPC may have queued; the peer would penalize
@@ -164,7 +160,7 @@ final class Mesh {
     }
   }
 
-  /** Keeps the size of the mesh within its bounds, at each heartbeat. */
+  /// Keeps the size of the mesh within its bounds, at each heartbeat.
   void maintain() {
     backoffs.expire(now() - slack());
     pruneLowScores();
@@ -188,10 +184,8 @@ final class Mesh {
     }
   }
 
-  /**
-   * Prunes an oversized mesh. It keeps the best-scoring peers and random others, with enough
-   * outbound ones.
-   */
+  /// Prunes an oversized mesh. It keeps the best-scoring peers and random others, with enough
+  /// outbound ones.
   private void dropSurplus() {
     List<Peer> ranked = RandomChoice.shuffled(new ArrayList<>(peers), context.loop().random());
     ranked.sort(Comparator.comparingDouble((Peer peer) -> scores.score(peer.stats)).reversed());
@@ -227,7 +221,7 @@ final class Mesh {
     return count;
   }
 
-  /** Opportunistic grafting: if the median score is low, grafts better peers. */
+  /// Opportunistic grafting: if the median score is low, grafts better peers.
   private void graftOpportunistically() {
     if (peers.size() < 2 || now() - lastOpportunity < OPPORTUNISTIC_MILLIS) {
       return;
@@ -261,7 +255,7 @@ final class Mesh {
         && scores.score(peer.stats) >= 0;
   }
 
-  /** Returns the margin added to a backoff, since the peer started its timer later. */
+  /// Returns the margin added to a backoff, since the peer started its timer later.
   private long slack() {
     return Heartbeat.INTERVAL_MILLIS;
   }
@@ -282,7 +276,7 @@ final class Mesh {
     context.wake().accept(peer);
   }
 
-  /** Peer exchange: chooses other peers for a pruned one. */
+  /// Peer exchange: chooses other peers for a pruned one.
   private List<PeerHint> others(Peer except) {
     if (!options.peerExchange() || scores.score(except.stats) < 0) {
       return List.of();

@@ -10,50 +10,42 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A liveness probe for mesh peers that are connected but no longer send or receive. Each peer is
- * sent an IWANT for recent messages that it must have. After several unanswered probes the host
- * reconnects, or prunes the peer if it has just done so.
- *
- * <p>Probes need recent messages, so an idle network stays idle.
- */
+/// A liveness probe for mesh peers that are connected but no longer send or receive. Each peer is
+/// sent an IWANT for recent messages that it must have. After several unanswered probes the host
+/// reconnects, or prunes the peer if it has just done so.
+///
+/// Probes need recent messages, so an idle network stays idle.
 final class MeshCheck {
 
   static final long INTERVAL_MILLIS = 10_000;
 
-  /**
-   * The number of unanswered probes after which a peer is considered dead. It tolerates a peer that
-   * rejected an occasional message.
-   */
+  /// The number of unanswered probes after which a peer is considered dead. It tolerates a peer
+  /// that rejected an occasional message.
   static final int MAX_UNANSWERED = 3;
 
-  /** The minimum interval between reconnects to the same peer. */
+  /// The minimum interval between reconnects to the same peer.
   static final long RECONNECT_MILLIS = 600_000;
 
-  /**
-   * The maximum number of reconnects per {@link #RECONNECT_MILLIS}, so that Sybil peers cannot
-   * trigger many dials.
-   */
+  /// The maximum number of reconnects per [#RECONNECT_MILLIS], so that Sybil peers cannot trigger
+  /// many dials.
   static final int MAX_RECONNECTS = 8;
 
-  /**
-   * The message ids per probe. One response suffices, and an attacker cannot choose all of them.
-   */
+  /// The message ids per probe. One response suffices, and an attacker cannot choose all of them.
   private static final int IDS = 3;
 
   private static final Logger LOG = LoggerFactory.getLogger(MeshCheck.class);
 
-  /** The liveness probe state of one peer. */
+  /// The liveness probe state of one peer.
   static final class State {
     private final List<MessageId> asked = new ArrayList<>(0);
     private long askedAt;
     private long dueAt = Long.MIN_VALUE;
     private int unanswered;
 
-    /** Whether the peer has sent a message that no probe requested. */
+    /// Whether the peer has sent a message that no probe requested.
     private boolean pushes;
 
-    /** Records a message from the peer, which may be the response to a probe. */
+    /// Records a message from the peer, which may be the response to a probe.
     void arrived(PeerStats stats, MessageId id) {
       if (asked.contains(id)) {
         reset(stats);
@@ -62,7 +54,7 @@ final class MeshCheck {
       }
     }
 
-    /** Clears the probe state, after the peer has responded or has left a mesh. */
+    /// Clears the probe state, after the peer has responded or has left a mesh.
     void reset(PeerStats stats) {
       asked.clear();
       unanswered = 0;
@@ -78,10 +70,8 @@ final class MeshCheck {
   private final int maxLength;
   private final Map<PeerId, Long> reconnected = new HashMap<>();
 
-  /**
-   * @param maxLength the largest message to probe for, since peers were sent IDONTWANT for larger
-   *     ones
-   */
+  /// @param maxLength the largest message to probe for, since peers were sent IDONTWANT for larger
+  ///   ones
   MeshCheck(
       MessageCache cache,
       Topics topics,
@@ -142,7 +132,7 @@ final class MeshCheck {
     context.wake().accept(peer);
   }
 
-  /** Counts an unanswered probe; returns true if the peer is now considered dead. */
+  /// Counts an unanswered probe; returns true if the peer is now considered dead.
   private boolean isSilent(Peer peer, long now) {
     if (peer.stats.silentSince == PeerStats.NOT_SILENT) {
       peer.stats.silentSince = peer.check.askedAt;

@@ -11,24 +11,22 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The cache of recent valid messages, for IHAVE and IWANT. */
+/// The cache of recent valid messages, for IHAVE and IWANT.
 final class MessageCache {
 
-  /** The specification's gossip_retransmission: how often a peer can request the same message. */
+  /// The specification's gossip_retransmission: how often a peer can request the same message.
   static final int MAX_RETRANSMISSIONS = 3;
 
-  /**
-   * The number of IWANT counters for all peers. Evicting the oldest lets its peer request that
-   * message again.
-   */
+  /// The number of IWANT counters for all peers. Evicting the oldest lets its peer request that
+  /// message again.
   static final int MAX_REQUESTS = 16_384;
 
   private static final int MAX_SETTLED = 32;
 
-  /** For how many heartbeats a message is announced. */
+  /// For how many heartbeats a message is announced.
   private static final int GOSSIP_WINDOWS = 3;
 
-  /** For how many heartbeats a message stays in the cache. */
+  /// For how many heartbeats a message stays in the cache.
   private static final int CACHE_WINDOWS = 5;
 
   private final int maxMessages;
@@ -37,7 +35,7 @@ final class MessageCache {
   private final Map<Request, Integer> requests = new BoundedMap<>(MAX_REQUESTS);
   private final Deque<EncodedMessage> inOrder = new ArrayDeque<>();
 
-  /** The number of messages in each of the last heartbeats, the current one first. */
+  /// The number of messages in each of the last heartbeats, the current one first.
   private final int[] windows = new int[CACHE_WINDOWS];
 
   private long bytes;
@@ -61,7 +59,7 @@ final class MessageCache {
     }
   }
 
-  /** Returns a message for a peer; null if it isn't cached, or was sent to this peer too often. */
+  /// Returns a message for a peer; null if it isn't cached, or was sent to this peer too often.
   @Nullable EncodedMessage take(MessageId id, Peer peer) {
     EncodedMessage cached = byId.get(id);
     if (cached == null) {
@@ -71,17 +69,15 @@ final class MessageCache {
     return times > MAX_RETRANSMISSIONS ? null : cached;
   }
 
-  /** Whether a message is cached, and within a peer's size limit. */
+  /// Whether a message is cached, and within a peer's size limit.
   boolean has(MessageId id, Peer peer) {
     EncodedMessage cached = byId.get(id);
     return cached != null && peer.outbox.takes(cached);
   }
 
-  /**
-   * The ids to announce in each topic, the latest first. If messages come so fast that they leave
-   * the cache early, only the younger half is announced, since announced messages must be delivered
-   * on request.
-   */
+  /// The ids to announce in each topic, the latest first. If messages come so fast that they leave
+  /// the cache early, only the younger half is announced, since announced messages must be
+  /// delivered on request.
   Map<JoinedTopic, List<MessageId>> announced() {
     Map<JoinedTopic, List<MessageId>> ids = new LinkedHashMap<>();
     int left = recent();
@@ -104,10 +100,8 @@ final class MessageCache {
     return Math.min(recent, Math.max(1, maxMessages / 2));
   }
 
-  /**
-   * Returns the last messages before the latest heartbeat, which their recipients have received and
-   * still cache.
-   */
+  /// Returns the last messages before the latest heartbeat, which their recipients have received
+  /// and still cache.
   List<EncodedMessage> settled() {
     Iterator<EncodedMessage> latest = inOrder.descendingIterator();
     for (int i = 0; i < windows[0]; i++) {
@@ -120,7 +114,7 @@ final class MessageCache {
     return settled;
   }
 
-  /** Removes the oldest window, at each heartbeat. */
+  /// Removes the oldest window, at each heartbeat.
   void shift() {
     while (windows[windows.length - 1] > 0) {
       forgetOldest();

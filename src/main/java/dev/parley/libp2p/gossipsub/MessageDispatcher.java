@@ -4,13 +4,11 @@ import dev.parley.libp2p.Loop;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Queues messages in the outboxes of peers, and flushes these once in a loop turn. */
+/// Queues messages in the outboxes of peers, and flushes these once in a loop turn.
 final class MessageDispatcher {
 
-  /**
-   * The number of mesh peers that are forwarded a redundant copy of a message that its publisher
-   * has already sent them.
-   */
+  /// The number of mesh peers that are forwarded a redundant copy of a message that its publisher
+  /// has already sent them.
   private static final int SPARE_COPIES = 2;
 
   private final GossipOptions options;
@@ -33,7 +31,7 @@ final class MessageDispatcher {
     this.loop = loop;
   }
 
-  /** Schedules a flush at the end of this loop turn, so that messages are sent together. */
+  /// Schedules a flush at the end of this loop turn, so that messages are sent together.
   void wake(Peer peer) {
     if (!peer.outbox.schedule()) {
       return;
@@ -44,10 +42,8 @@ final class MessageDispatcher {
     }
   }
 
-  /**
-   * Flushes the outboxes as far as their streams are writable, so that only slow peers lose
-   * messages to the memory budget.
-   */
+  /// Flushes the outboxes as far as their streams are writable, so that only slow peers lose
+  /// messages to the memory budget.
   void flush() {
     List<Peer> flushed = awake;
     awake = new ArrayList<>();
@@ -61,7 +57,7 @@ final class MessageDispatcher {
     }
   }
 
-  /** Publishes a message of this host; returns the number of peers that it is sent to. */
+  /// Publishes a message of this host; returns the number of peers that it is sent to.
   int publish(EncodedMessage message) {
     JoinedTopic topic = message.joinedTopic();
     if (options.mesh().floodPublish()) {
@@ -90,7 +86,7 @@ final class MessageDispatcher {
     return publish(message, message.joinedTopic().outsideMesh(), true);
   }
 
-  /** Selects subscribers outside the mesh, to publish to while the mesh is too small. */
+  /// Selects subscribers outside the mesh, to publish to while the mesh is too small.
   private List<Peer> strangers(JoinedTopic topic, int count) {
     List<Peer> strangers = new ArrayList<>();
     for (Peer peer : topic.subscribers()) {
@@ -105,7 +101,7 @@ final class MessageDispatcher {
     return peer.direct || scores.score(peer.stats) >= Scores.PUBLISH_THRESHOLD;
   }
 
-  /** Forwards a message to peers that don't have it. */
+  /// Forwards a message to peers that don't have it.
   void forward(EncodedMessage message, Peer source, List<Peer> others) {
     JoinedTopic topic = message.joinedTopic();
     List<Peer> served = new ArrayList<>();
@@ -135,10 +131,8 @@ final class MessageDispatcher {
         || others.contains(peer);
   }
 
-  /**
-   * Sends a redundant copy to some of the peers that the publisher has served, and an IHAVE to the
-   * rest, in case the publisher's copy is late or lost.
-   */
+  /// Sends a redundant copy to some of the peers that the publisher has served, and an IHAVE to the
+  /// rest, in case the publisher's copy is late or lost.
   private void forwardToSome(EncodedMessage message, List<Peer> served) {
     RandomChoice.shuffled(served, loop.random());
     for (int i = 0; i < served.size(); i++) {
@@ -156,7 +150,7 @@ final class MessageDispatcher {
     }
   }
 
-  /** Sends IDONTWANT to the mesh, even before the message is validated. */
+  /// Sends IDONTWANT to the mesh, even before the message is validated.
   void dontWant(EncodedMessage message, Peer source) {
     for (Peer peer : message.joinedTopic().mesh().peers()) {
       if (peer != source && peer.protocol.hasIdontwant()) {

@@ -2,10 +2,10 @@ package dev.parley.libp2p.gossipsub;
 
 import java.util.Arrays;
 
-/** A message id with its keyed hash. */
+/// A message id with its keyed hash.
 record MessageId(byte[] bytes, long hash) {
 
-  /** The maximum length of a message id. The longest in use has 72 bytes. */
+  /// The maximum length of a message id. The longest in use has 72 bytes.
   static final int MAX_LENGTH = 256;
 
   @Override

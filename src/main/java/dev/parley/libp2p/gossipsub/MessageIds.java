@@ -6,12 +6,12 @@ import dev.parley.base.Digests;
 import dev.parley.libp2p.pubsub.PubSubMessage;
 import java.util.Arrays;
 
-/** Common functions for message ids. */
+/// Common functions for message ids.
 public final class MessageIds {
 
   private MessageIds() {}
 
-  /** The publisher's peer id and the sequence number: the specification's default. */
+  /// The publisher's peer id and the sequence number: the specification's default.
   public static byte[] publisherAndSequence(PubSubMessage message) {
     byte[] from = requireNonNull(message.from()).bytes();
     byte[] sequence = message.sequence();

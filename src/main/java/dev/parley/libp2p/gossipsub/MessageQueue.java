@@ -2,10 +2,8 @@ package dev.parley.libp2p.gossipsub;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A queue of messages with the time at which each was added: two ring buffers, which shrink with
- * it.
- */
+/// A queue of messages with the time at which each was added: two ring buffers, which shrink with
+/// it.
 final class MessageQueue {
 
   private static final int SMALLEST = 8;

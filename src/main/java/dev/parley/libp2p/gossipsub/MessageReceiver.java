@@ -10,18 +10,16 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles a received message: drops duplicates, validates, delivers and forwards it. */
+/// Handles a received message: drops duplicates, validates, delivers and forwards it.
 final class MessageReceiver {
 
   private static final Logger LOG = LoggerFactory.getLogger(MessageReceiver.class);
 
-  /**
-   * The size of the cache of invalid message ids, by which the senders of duplicates are penalized
-   * too.
-   */
+  /// The size of the cache of invalid message ids, by which the senders of duplicates are penalized
+  /// too.
   private static final int INVALID_IDS = 20_000;
 
-  /** The timeout of a validation. */
+  /// The timeout of a validation.
   private static final long VALIDATION_MILLIS = 30_000;
 
   private final PeerId self;
@@ -102,7 +100,7 @@ final class MessageReceiver {
     }
   }
 
-  /** Computes the message id; false if that fails. */
+  /// Computes the message id; false if that fails.
   boolean identify(EncodedMessage message) {
     try {
       byte[] id = idFunction.apply(message);

@@ -5,14 +5,12 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The memory budget of all outboxes. A message counts once, however many peers wait for it. Above
- * the budget, the longest queues outside of the meshes are shortened first: an attacker can have
- * many peers, but only few in a mesh.
- */
+/// The memory budget of all outboxes. A message counts once, however many peers wait for it. Above
+/// the budget, the longest queues outside of the meshes are shortened first: an attacker can have
+/// many peers, but only few in a mesh.
 final class OutboxBudget {
 
-  /** The memory overhead of a queued message, including its id. */
+  /// The memory overhead of a queued message, including its id.
   private static final int MESSAGE_OVERHEAD = 256;
 
   private final long limit;
@@ -28,7 +26,7 @@ final class OutboxBudget {
     this.counters = counters;
   }
 
-  /** Counts memory that only one outbox holds; a negative number releases it. */
+  /// Counts memory that only one outbox holds; a negative number releases it.
   void add(int more) {
     bytes += more;
   }
@@ -53,10 +51,8 @@ final class OutboxBudget {
     return bytes > limit;
   }
 
-  /**
-   * Drops queued data until the budget is met. No peer is penalized, since others may have
-   * exhausted the budget.
-   */
+  /// Drops queued data until the budget is met. No peer is penalized, since others may have
+  /// exhausted the budget.
   void enforce(long now) {
     if (!isExceeded()) {
       return;

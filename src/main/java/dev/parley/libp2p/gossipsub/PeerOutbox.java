@@ -8,29 +8,25 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The outgoing queue of a peer: control messages first, then this host's messages, then forwarded
- * ones. It is flushed once at the end of a loop turn. When it is full, messages are dropped and the
- * peer's score falls.
- */
+/// The outgoing queue of a peer: control messages first, then this host's messages, then forwarded
+/// ones. It is flushed once at the end of a loop turn. When it is full, messages are dropped and
+/// the peer's score falls.
 final class PeerOutbox {
 
-  /** The target size of one write to the peer's stream. */
+  /// The target size of one write to the peer's stream.
   private static final int WRITE_LENGTH = 256 * 1024;
 
-  /** The memory overhead of a queued message. */
+  /// The memory overhead of a queued message.
   private static final int OVERHEAD = 32;
 
-  /** The memory overhead of a queued message id. */
+  /// The memory overhead of a queued message id.
   private static final int ID_OVERHEAD = 48;
 
-  /** This host's messages may wait longer by this factor, since no other peer has them. */
+  /// This host's messages may wait longer by this factor, since no other peer has them.
   private static final int OWN_EXPIRY_FACTOR = 6;
 
-  /**
-   * If a peer closes the stream within this time after a large message, it is assumed to reject
-   * large messages.
-   */
+  /// If a peer closes the stream within this time after a large message, it is assumed to reject
+  /// large messages.
   private static final long REFUSAL_MILLIS = 10_000;
 
   private static final long NEVER = Long.MIN_VALUE / 2;
@@ -51,12 +47,12 @@ final class PeerOutbox {
   private int idBytes;
   private boolean scheduled;
 
-  /** When the last message was sent that exceeds some implementations' size limit. */
+  /// When the last message was sent that exceeds some implementations' size limit.
   private long longSentAt = NEVER;
 
   private boolean refusesLong;
 
-  /** A queued PRUNE; null means GRAFT. */
+  /// A queued PRUNE; null means GRAFT.
   private record PruneOrder(long backoffSeconds, List<PeerHint> peers) {}
 
   PeerOutbox(GossipLimits limits, OutboxBudget budget, long staleMillis, Runnable dropped) {
@@ -66,7 +62,7 @@ final class PeerOutbox {
     this.dropped = dropped;
   }
 
-  /** Queues a SUBSCRIBE or UNSUBSCRIBE; the last one of a topic wins. */
+  /// Queues a SUBSCRIBE or UNSUBSCRIBE; the last one of a topic wins.
   void subscription(String topic, boolean subscribe) {
     subscriptions.remove(topic);
     subscriptions.put(topic, subscribe);
@@ -77,7 +73,7 @@ final class PeerOutbox {
     meshChanges.put(topic, null);
   }
 
-  /** Drops a GRAFT that is not sent yet. */
+  /// Drops a GRAFT that is not sent yet.
   void cancelGraft(JoinedTopic topic) {
     meshChanges.remove(topic, null);
   }
@@ -87,7 +83,7 @@ final class PeerOutbox {
     meshChanges.put(topic, new PruneOrder(backoffSeconds, peers));
   }
 
-  /** Drops old announcements and messages that could not be sent in time. */
+  /// Drops old announcements and messages that could not be sent in time.
   void heartbeat(long now) {
     announcements.clear();
     announced = 0;
@@ -102,7 +98,7 @@ final class PeerOutbox {
     }
   }
 
-  /** The number of ids that can still be announced in this heartbeat. */
+  /// The number of ids that can still be announced in this heartbeat.
   int roomForAnnouncements() {
     return RpcReader.MAX_IDS - announced;
   }
@@ -128,7 +124,7 @@ final class PeerOutbox {
     }
   }
 
-  /** Removes the queued IWANTs and IDONTWANTs; false if there were none. */
+  /// Removes the queued IWANTs and IDONTWANTs; false if there were none.
   boolean dropIds() {
     if (idBytes == 0) {
       return false;
@@ -142,10 +138,8 @@ final class PeerOutbox {
     return true;
   }
 
-  /**
-   * Drops the newest queued message; returns false if there is none. Old ones stay, so that a peer
-   * that never reads is still penalized when they expire.
-   */
+  /// Drops the newest queued message; returns false if there is none. Old ones stay, so that a peer
+  /// that never reads is still penalized when they expire.
   boolean dropNewest() {
     MessageQueue queue = forwarded.size() > 0 ? forwarded : own;
     if (queue.size() == 0) {
@@ -155,7 +149,7 @@ final class PeerOutbox {
     return true;
   }
 
-  /** Releases the memory when the peer has disconnected. */
+  /// Releases the memory when the peer has disconnected.
   void clear() {
     dropIds();
     while (queuedMessages() > 0) {
@@ -163,21 +157,19 @@ final class PeerOutbox {
     }
   }
 
-  /** Queues a message of this host; false if the queue is full. */
+  /// Queues a message of this host; false if the queue is full.
   boolean publish(EncodedMessage message, long now) {
     return add(own, message, now);
   }
 
-  /** Queues a forwarded message; false if the queue is full. */
+  /// Queues a forwarded message; false if the queue is full.
   boolean forward(EncodedMessage message, long now) {
     return add(forwarded, message, now);
   }
 
-  /**
-   * Handles a lost stream. rust-libp2p closes it after a message above 64 KiB, and permanently
-   * after a few. Such a peer is sent no more large messages, and must get them otherwise, for
-   * example by sync.
-   */
+  /// Handles a lost stream. rust-libp2p closes it after a message above 64 KiB, and permanently
+  /// after a few. Such a peer is sent no more large messages, and must get them otherwise, for
+  /// example by sync.
   void interrupted(long now) {
     refusesLong |= now - longSentAt < REFUSAL_MILLIS;
   }
@@ -186,7 +178,7 @@ final class PeerOutbox {
     return refusesLong;
   }
 
-  /** Whether the peer accepts messages of this length. */
+  /// Whether the peer accepts messages of this length.
   boolean takes(EncodedMessage message) {
     return !refusesLong || !isLong(message);
   }
@@ -212,7 +204,7 @@ final class PeerOutbox {
     return true;
   }
 
-  /** Marks the outbox as scheduled; false if it was already. */
+  /// Marks the outbox as scheduled; false if it was already.
   boolean schedule() {
     boolean first = !scheduled;
     scheduled = true;
@@ -223,7 +215,7 @@ final class PeerOutbox {
     return queuedBytes;
   }
 
-  /** The bytes of queued messages and ids. */
+  /// The bytes of queued messages and ids.
   int memory() {
     return queuedBytes + idBytes;
   }
@@ -232,7 +224,7 @@ final class PeerOutbox {
     return own.size() + forwarded.size();
   }
 
-  /** Sends queued messages while the stream is writable. */
+  /// Sends queued messages while the stream is writable.
   void flush(PeerLink link, UnwantedIds unwantedByPeer, long now) {
     scheduled = false;
     while (!link.isFull()) {

@@ -4,7 +4,7 @@ import dev.parley.libp2p.keys.PeerId;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The counters behind a peer's score; kept for some time after it has disconnected. */
+/// The counters behind a peer's score; kept for some time after it has disconnected.
 final class PeerStats {
 
   static final long NOT_SILENT = Long.MIN_VALUE;
@@ -18,16 +18,16 @@ final class PeerStats {
   double behaviour;
   double slowness;
 
-  /** Since when the peer has not responded to the liveness probes of {@link MeshCheck}. */
+  /// Since when the peer has not responded to the liveness probes of [MeshCheck].
   long silentSince = NOT_SILENT;
 
-  /** The cached score, with the version of the scoring state for which it is valid. */
+  /// The cached score, with the version of the scoring state for which it is valid.
   double score;
 
   double scoreWithoutColocation;
   long scoredIn = -1;
 
-  /** The peer's score counters by topic index, created lazily. */
+  /// The peer's score counters by topic index, created lazily.
   @Nullable TopicCounters[] topics = NONE;
 
   PeerStats(PeerId peer) {

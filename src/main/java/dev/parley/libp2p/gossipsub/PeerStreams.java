@@ -25,32 +25,28 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The one-way streams with a peer: one outbound stream, and an inbound one on each connection. A
- * lost outbound stream is reopened with exponential backoff.
- *
- * <p>All inbound streams are read: after a simultaneous dial there are two connections, and
- * rust-libp2p uses both.
- */
+/// The one-way streams with a peer: one outbound stream, and an inbound one on each connection. A
+/// lost outbound stream is reopened with exponential backoff.
+///
+/// All inbound streams are read: after a simultaneous dial there are two connections, and
+/// rust-libp2p uses both.
 final class PeerStreams implements PeerLink {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerStreams.class);
 
   private static final Backoff BACKOFF = new Backoff(1_000, 32_000);
 
-  /** After this many failures in a row, the next attempt waits for a new identify message. */
+  /// After this many failures in a row, the next attempt waits for a new identify message.
   private static final int MAX_FAILURES = 6;
 
-  /**
-   * A half-close within this time after opening is taken to mean only that the peer will not write
-   * on the stream.
-   */
+  /// A half-close within this time after opening is taken to mean only that the peer will not write
+  /// on the stream.
   private static final long HALF_CLOSE_MILLIS = 1_000;
 
-  /** The stream is reopened this many times even after an early half-close. */
+  /// The stream is reopened this many times even after an early half-close.
   private static final int MAX_EARLY_ENDS = 3;
 
-  /** The minimum lifetime of a stream whose loss is not treated as a failure. */
+  /// The minimum lifetime of a stream whose loss is not treated as a failure.
   private static final long SUCCESS_MILLIS = 30_000;
 
   private final Host host;
@@ -62,7 +58,7 @@ final class PeerStreams implements PeerLink {
   private @Nullable Stream outbound;
   private Loop.@Nullable Timer retry;
 
-  /** The connection on which the peer has accepted a stream before. */
+  /// The connection on which the peer has accepted a stream before.
   private @Nullable Connection spokenOn;
 
   private long openedAt;
@@ -83,13 +79,13 @@ final class PeerStreams implements PeerLink {
         router.connected(id, connection.remoteAddress().host(), connection.isInitiator(), this);
   }
 
-  /** Resets the backoff and opens the stream, after identify has reported pubsub support. */
+  /// Resets the backoff and opens the stream, after identify has reported pubsub support.
   void identified() {
     failures = 0;
     open();
   }
 
-  /** Opens the outbound stream, unless it exists. */
+  /// Opens the outbound stream, unless it exists.
   void open() {
     Connection connection = host.connection(id);
     if (outbound != null || opening || closed || connection == null) {
@@ -125,11 +121,9 @@ final class PeerStreams implements PeerLink {
     router.opened(peer, Protocol.of(stream.protocol()));
   }
 
-  /**
-   * Reopens the outbound stream after the peer has half-closed it, which in most implementations
-   * means that they have stopped reading. Some half-close every stream at once and go on reading,
-   * so repeated early half-closes are ignored.
-   */
+  /// Reopens the outbound stream after the peer has half-closed it, which in most implementations
+  /// means that they have stopped reading. Some half-close every stream at once and go on reading,
+  /// so repeated early half-closes are ignored.
   private void ended(Stream stream) {
     if (outbound != stream) {
       return;
@@ -168,7 +162,7 @@ final class PeerStreams implements PeerLink {
     }
   }
 
-  /** Replaces the connection; false if only the peer can dial. */
+  /// Replaces the connection; false if only the peer can dial.
   boolean reconnect() {
     Connection connection = host.connection(id);
     if (connection == null || host.addressBook().addresses(id).isEmpty()) {
@@ -188,7 +182,7 @@ final class PeerStreams implements PeerLink {
     retry = host.loop().schedule(BACKOFF.delay(failures - 1), this::open);
   }
 
-  /** Accepts an inbound stream; it replaces the last one of the same connection. */
+  /// Accepts an inbound stream; it replaces the last one of the same connection.
   void accept(Stream stream) {
     Connection connection = stream.connection();
     FramedStream framed =
@@ -230,7 +224,7 @@ final class PeerStreams implements PeerLink {
     return !closed && inbound.get(stream.stream().connection()) == stream;
   }
 
-  /** The backing array if it isn't shared, otherwise a copy. */
+  /// The backing array if it isn't shared, otherwise a copy.
   private static byte[] bytes(Buffer rpc) {
     ByteBuf content = Buffers.unwrap(rpc);
     boolean whole =
@@ -271,7 +265,7 @@ final class PeerStreams implements PeerLink {
     refused.forEach(stream -> stream.stream().reset());
   }
 
-  /** Closes all streams: the peer has disconnected, or pubsub was closed. */
+  /// Closes all streams: the peer has disconnected, or pubsub was closed.
   void close() {
     if (closed) {
       return;

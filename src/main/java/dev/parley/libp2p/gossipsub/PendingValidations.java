@@ -14,23 +14,19 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Messages that wait for the application's validation. Their number and their bytes are limited for
- * each peer and in total; backpressure stops peers with many.
- */
+/// Messages that wait for the application's validation. Their number and their bytes are limited
+/// for each peer and in total; backpressure stops peers with many.
 final class PendingValidations {
 
   private static final Logger LOG = LoggerFactory.getLogger(PendingValidations.class);
 
-  /**
-   * The maximum number of duplicate senders tracked per pending message. Further ones may be sent
-   * the message again, and are not penalized if it is invalid.
-   */
+  /// The maximum number of duplicate senders tracked per pending message. Further ones may be sent
+  /// the message again, and are not penalized if it is invalid.
   private static final int MAX_COPIES = 32;
 
   private final GossipLimits limits;
 
-  /** The pending bytes per peer at which reading from that peer pauses. */
+  /// The pending bytes per peer at which reading from that peer pauses.
   private final int peerBytes;
 
   private final long timeoutMillis;
@@ -40,7 +36,7 @@ final class PendingValidations {
   private final Set<Peer> paused = new LinkedHashSet<>();
   private long bytes;
 
-  /** Receives a message's validation result, with the other peers that sent it meanwhile. */
+  /// Receives a message's validation result, with the other peers that sent it meanwhile.
   interface Verdict {
     void on(EncodedMessage message, Peer peer, List<Peer> others, Validation validation);
   }
@@ -66,10 +62,8 @@ final class PendingValidations {
     this.verdict = verdict;
   }
 
-  /**
-   * Whether the validation queue can accept a message. Half of its bytes are reserved for mesh
-   * peers with little pending, so that a flood from others cannot displace them.
-   */
+  /// Whether the validation queue can accept a message. Half of its bytes are reserved for mesh
+  /// peers with little pending, so that a flood from others cannot displace them.
   boolean hasRoom(Peer peer, EncodedMessage message) {
     int length = message.field().length;
     boolean mayUseReserve =
@@ -124,7 +118,7 @@ final class PendingValidations {
     return given ? judgement.result() : Validation.IGNORE;
   }
 
-  /** Adds a peer that sent a copy of a pending message; false if it isn't pending. */
+  /// Adds a peer that sent a copy of a pending message; false if it isn't pending.
   boolean copied(MessageId id, Peer peer) {
     Pending entry = pending.isEmpty() ? null : pending.get(id);
     if (entry == null) {
@@ -149,7 +143,7 @@ final class PendingValidations {
     }
   }
 
-  /** Ends validations after a timeout; the message is then ignored. */
+  /// Ends validations after a timeout; the message is then ignored.
   void expire() {
     List<Pending> late = new ArrayList<>();
     for (Pending entry : pending.values()) {
@@ -175,7 +169,7 @@ final class PendingValidations {
     }
   }
 
-  /** Resumes paused peers only well below the limit (hysteresis). */
+  /// Resumes paused peers only well below the limit (hysteresis).
   private void resumeSome() {
     if (paused.isEmpty() || pending.size() > limits.pendingTotal() / 2) {
       return;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Tracks IHAVE promises: one random message of each IWANT must arrive in time, from any peer. */
+/// Tracks IHAVE promises: one random message of each IWANT must arrive in time, from any peer.
 final class Promises {
 
   static final int MAX_PROMISES = 10_000;
@@ -40,7 +40,7 @@ final class Promises {
     }
   }
 
-  /** Calls the handler for each broken promise. */
+  /// Calls the handler for each broken promise.
   void expire(long now, Consumer<Peer> broken) {
     Iterator<List<Promise>> lists = byId.values().iterator();
     while (lists.hasNext()) {

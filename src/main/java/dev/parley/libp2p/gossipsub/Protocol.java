@@ -3,7 +3,7 @@ package dev.parley.libp2p.gossipsub;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The versions of the pubsub protocol, the newest first. */
+/// The versions of the pubsub protocol, the newest first.
 enum Protocol {
   MESHSUB_1_2("/meshsub/1.2.0"),
   MESHSUB_1_1("/meshsub/1.1.0"),
@@ -30,7 +30,7 @@ enum Protocol {
     return this != FLOODSUB;
   }
 
-  /** Whether PRUNE has a backoff and peer exchange. */
+  /// Whether PRUNE has a backoff and peer exchange.
   boolean hasBackoff() {
     return compareTo(MESHSUB_1_1) <= 0;
   }

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.gossipsub;
 
-/** The counters behind {@link dev.parley.libp2p.pubsub.PubSubStats}. */
+/// The counters behind [dev.parley.libp2p.pubsub.PubSubStats].
 final class PubSubCounters {
   long published;
   long delivered;

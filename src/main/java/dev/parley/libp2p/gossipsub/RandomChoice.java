@@ -3,12 +3,12 @@ package dev.parley.libp2p.gossipsub;
 import java.util.List;
 import java.util.Random;
 
-/** Random selections from lists. */
+/// Random selections from lists.
 final class RandomChoice {
 
   private RandomChoice() {}
 
-  /** Returns up to {@code count} random elements; reorders the list. */
+  /// Returns up to `count` random elements; reorders the list.
   static <T> List<T> some(List<T> from, int count, Random random) {
     int chosen = Math.max(0, Math.min(count, from.size()));
     for (int i = 0; i < chosen; i++) {

@@ -7,33 +7,23 @@ import java.util.Collection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Decodes and handles the RPCs of peers, depending on their score; a limited number of messages in
- * each loop turn.
- */
+/// Decodes and handles the RPCs of peers, depending on their score; a limited number of messages in
+/// each loop turn.
 final class RpcHandler {
 
-  /**
-   * The behaviour penalty for a malformed RPC. Honest peers send none, so two within seconds cause
-   * a ban.
-   */
+  /// The behaviour penalty for a malformed RPC. Honest peers send none, so two within seconds cause
+  /// a ban.
   static final double MALFORMED_POINTS = 4;
 
-  /**
-   * The behaviour penalty for each RPC of a graylisted peer. A few dozen in a minute cause a ban.
-   */
+  /// The behaviour penalty for each RPC of a graylisted peer. A few dozen in a minute cause a ban.
   static final double IGNORED_POINTS = 0.25;
 
-  /**
-   * How long a peer's IHAVEs are ignored after an oversized RPC: longer than implementations
-   * advertise a message.
-   */
+  /// How long a peer's IHAVEs are ignored after an oversized RPC: longer than implementations
+  /// advertise a message.
   private static final long TOO_LONG_MILLIS = 10_000;
 
-  /**
-   * The maximum number of messages per event loop turn, which bounds the time spent verifying
-   * signatures.
-   */
+  /// The maximum number of messages per event loop turn, which bounds the time spent verifying
+  /// signatures.
   static final int MESSAGES_PER_TICK = 200;
 
   private static final Logger LOG = LoggerFactory.getLogger(RpcHandler.class);
@@ -51,10 +41,8 @@ final class RpcHandler {
   private final Loop loop;
   private boolean closed;
 
-  /**
-   * Whether an RPC waits for the next turn. Only one may, since a decoded RPC can take megabytes;
-   * meanwhile others are handled in one piece.
-   */
+  /// Whether an RPC waits for the next turn. Only one may, since a decoded RPC can take megabytes;
+  /// meanwhile others are handled in one piece.
   private boolean deferring;
 
   RpcHandler(
@@ -103,10 +91,8 @@ final class RpcHandler {
     take(peer, rpc, 0);
   }
 
-  /**
-   * Drops a graylisted peer's RPC. A peer graylisted for its own behaviour is penalized further,
-   * until it is banned.
-   */
+  /// Drops a graylisted peer's RPC. A peer graylisted for its own behaviour is penalized further,
+  /// until it is banned.
   private void ignored(Peer peer) {
     counters.refused++;
     if (scores.scoreWithoutColocation(peer.stats) < Scores.GRAYLIST_THRESHOLD) {
@@ -115,7 +101,7 @@ final class RpcHandler {
     }
   }
 
-  /** Handles messages from an index on; reading from the peer is paused until all are done. */
+  /// Handles messages from an index on; reading from the peer is paused until all are done.
   private void take(Peer peer, Rpc rpc, int from) {
     int all = rpc.messages.size();
     int to = deferring ? all : Math.min(from + MESSAGES_PER_TICK, all);
@@ -142,10 +128,8 @@ final class RpcHandler {
     }
   }
 
-  /**
-   * Whether the peer's RPCs are still handled: handlers may have disconnected it or lowered its
-   * score.
-   */
+  /// Whether the peer's RPCs are still handled: handlers may have disconnected it or lowered its
+  /// score.
   private boolean acceptsRpcsFrom(Peer peer) {
     return !peer.gone && !closed && !isGraylisted(peer);
   }
@@ -168,10 +152,8 @@ final class RpcHandler {
     }
   }
 
-  /**
-   * Penalizes a peer slightly for an oversized RPC, and suspends requests to that peer. An honest
-   * peer with a higher limit may forward such a message, and will announce it again.
-   */
+  /// Penalizes a peer slightly for an oversized RPC, and suspends requests to that peer. An honest
+  /// peer with a higher limit may forward such a message, and will announce it again.
   void tooLong(Peer peer, long length) {
     if (peer.gone || closed) {
       return;

@@ -14,10 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decodes RPCs with limits: fields of unknown topics are skipped, and the memory of an RPC is
- * bounded however small its fields are.
- */
+/// Decodes RPCs with limits: fields of unknown topics are skipped, and the memory of an RPC is
+/// bounded however small its fields are.
 final class RpcReader {
 
   static final int SUBSCRIPTION = 1;
@@ -30,36 +28,30 @@ final class RpcReader {
   static final int PRUNE = 4;
   static final int IDONTWANT = 5;
 
-  /** The maximum number of subscriptions per RPC; more make it malformed. */
+  /// The maximum number of subscriptions per RPC; more make it malformed.
   static final int MAX_SUBSCRIPTIONS = 5_000;
 
-  /**
-   * The maximum number of messages per RPC: as many minimal ones as fit in the largest RPC. More
-   * make it malformed.
-   */
+  /// The maximum number of messages per RPC: as many minimal ones as fit in the largest RPC. More
+  /// make it malformed.
   static final int MAX_MESSAGES = 16_384;
 
-  /** The maximum number of GRAFTs, and of PRUNEs, per RPC; more make it malformed. */
+  /// The maximum number of GRAFTs, and of PRUNEs, per RPC; more make it malformed.
   static final int MAX_MESH_CHANGES = 5_000;
 
-  /**
-   * The specification's max_ihave_length, for IHAVE, IWANT and IDONTWANT each; more are ignored.
-   */
+  /// The specification's max_ihave_length, for IHAVE, IWANT and IDONTWANT each; more are ignored.
   static final int MAX_IDS = 5_000;
 
-  /** The specification's number of peers in a PRUNE; more are ignored. */
+  /// The specification's number of peers in a PRUNE; more are ignored.
   static final int MAX_HINTS = 16;
 
-  /**
-   * The maximum number of peer exchange entries in all PRUNEs of an RPC, at up to 8 KiB each; more
-   * are ignored.
-   */
+  /// The maximum number of peer exchange entries in all PRUNEs of an RPC, at up to 8 KiB each; more
+  /// are ignored.
   static final int MAX_ALL_HINTS = 64;
 
   private static final int MAX_SIGNED_RECORD = 8_192;
   private static final int MAX_TOPIC = 1_024;
 
-  /** The maximum length of a message's key or signature, which fits RSA. */
+  /// The maximum length of a message's key or signature, which fits RSA.
   private static final int MAX_PROOF = 2_048;
 
   private static final int ANY = Integer.MAX_VALUE;
@@ -152,10 +144,8 @@ final class RpcReader {
     rpc.messages.add(new EncodedMessage(topic, parts, sender));
   }
 
-  /**
-   * Reads an optional field. An empty one is treated as absent, since implementations encode
-   * absence differently.
-   */
+  /// Reads an optional field. An empty one is treated as absent, since implementations encode
+  /// absence differently.
   private static byte @Nullable [] part(ProtoReader reader) {
     byte[] part = reader.bytes(MAX_PROOF);
     return part.length == 0 ? null : part;

@@ -9,13 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Encodes fields into one or more RPCs in a buffer. Each RPC has a size that all implementations
- * accept, unless a single message is longer.
- */
+/// Encodes fields into one or more RPCs in a buffer. Each RPC has a size that all implementations
+/// accept, unless a single message is longer.
 final class RpcWriter {
 
-  /** The maximum total size of the message ids in one control message. */
+  /// The maximum total size of the message ids in one control message.
   private static final int IDS_LENGTH = 24_000;
 
   private static final int CONTROL_LENGTH = GossipLimits.COMMON_RPC - 2_048;
@@ -59,7 +57,7 @@ final class RpcWriter {
     control(RpcReader.GRAFT, new ProtoWriter().bytes(1, topic.nameBytes()));
   }
 
-  /** Writes a PRUNE; a negative backoff is omitted, for GossipSub 1.0. */
+  /// Writes a PRUNE; a negative backoff is omitted, for GossipSub 1.0.
   void prune(JoinedTopic topic, long backoffSeconds, List<PeerHint> peers) {
     ProtoWriter inner = new ProtoWriter().bytes(1, topic.nameBytes());
     for (PeerHint peer : peers) {
@@ -75,7 +73,7 @@ final class RpcWriter {
     control(RpcReader.PRUNE, inner);
   }
 
-  /** Completes the field with all control messages. */
+  /// Completes the field with all control messages.
   void endControl() {
     if (control.length() == 0) {
       return;

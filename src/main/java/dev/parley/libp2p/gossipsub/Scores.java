@@ -13,50 +13,47 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Computes the scores of peers: P1 to P7 of GossipSub 1.1, and a penalty for slow reading. */
+/// Computes the scores of peers: P1 to P7 of GossipSub 1.1, and a penalty for slow reading.
 final class Scores {
 
-  /** The maximum number of retained scores of disconnected peers; the oldest is evicted. */
+  /// The maximum number of retained scores of disconnected peers; the oldest is evicted.
   static final int MAX_RETAINED = 4_096;
 
   private static final Logger LOG = LoggerFactory.getLogger(Scores.class);
   private static final long DECAY_MILLIS = 1_000;
 
-  /**
-   * The cap on the slow-reader counter, so that a slow peer is pruned from the mesh but not banned.
-   */
+  /// The cap on the slow-reader counter, so that a slow peer is pruned from the mesh but not
+  /// banned.
   private static final double MAX_SLOWNESS = 200;
 
-  /** Below this score, no gossip is exchanged with a peer. */
+  /// Below this score, no gossip is exchanged with a peer.
   static final double GOSSIP_THRESHOLD = -10;
 
-  /** Below this score, the host's own messages are not sent to a peer. */
+  /// Below this score, the host's own messages are not sent to a peer.
   static final double PUBLISH_THRESHOLD = -50;
 
-  /** Below this score, all RPCs of a peer are ignored. */
+  /// Below this score, all RPCs of a peer are ignored.
   static final double GRAYLIST_THRESHOLD = -80;
 
-  /**
-   * Below this score, a peer is disconnected and banned. P6 doesn't count here, since it proves
-   * nothing about a single peer.
-   */
+  /// Below this score, a peer is disconnected and banned. P6 doesn't count here, since it proves
+  /// nothing about a single peer.
   static final double BAN_THRESHOLD = -200;
 
-  /** The highest score from all topics together. */
+  /// The highest score from all topics together.
   private static final double TOPIC_CAP = 100;
 
-  /** P7: the weight of broken promises and rules beyond the threshold, squared. */
+  /// P7: the weight of broken promises and rules beyond the threshold, squared.
   private static final double BEHAVIOUR_WEIGHT = -10;
 
   private static final double BEHAVIOUR_THRESHOLD = 3;
   private static final double BEHAVIOUR_DECAY = 0.97;
 
-  /** The weight of messages that were dropped because the peer read too slowly. */
+  /// The weight of messages that were dropped because the peer read too slowly.
   private static final double SLOWNESS_WEIGHT = -0.2;
 
   private static final double SLOWNESS_DECAY = 0.9;
 
-  /** How long the score of a disconnected peer is kept. */
+  /// How long the score of a disconnected peer is kept.
   private static final long RETAIN_MILLIS = 3_600_000;
 
   private final ScoreOptions options;
@@ -67,7 +64,7 @@ final class Scores {
   private final Map<PeerId, PeerStats> retained = new BoundedMap<>(MAX_RETAINED);
   private long lastDecay;
 
-  /** A version that invalidates cached scores, incremented when time may have changed them. */
+  /// A version that invalidates cached scores, incremented when time may have changed them.
   private long state;
 
   Scores(ScoreOptions options, TopicTable topics, Loop loop) {
@@ -78,7 +75,7 @@ final class Scores {
     this.lastDecay = loop.now();
   }
 
-  /** Returns the score counters of a newly connected peer, restoring any retained ones. */
+  /// Returns the score counters of a newly connected peer, restoring any retained ones.
   PeerStats connected(PeerId peer, @Nullable String host) {
     PeerStats stats = retained.remove(peer);
     if (stats == null) {
@@ -92,7 +89,7 @@ final class Scores {
     return stats;
   }
 
-  /** Retains a disconnected peer's penalties, and clears its positive counters. */
+  /// Retains a disconnected peer's penalties, and clears its positive counters.
   void disconnected(PeerStats stats) {
     connected.remove(stats.peer);
     stats.connected = false;
@@ -142,7 +139,7 @@ final class Scores {
     touch(stats);
   }
 
-  /** Adds to a peer's behaviour penalty (P7). */
+  /// Adds to a peer's behaviour penalty (P7).
   void penalize(PeerStats stats, double points) {
     stats.behaviour += points;
     touch(stats);
@@ -157,7 +154,7 @@ final class Scores {
     stats.scoredIn = -1;
   }
 
-  /** Removes the counters of a topic that was left, since its index is reused. */
+  /// Removes the counters of a topic that was left, since its index is reused.
   void left(JoinedTopic topic) {
     connected.values().forEach(stats -> forget(stats, topic));
     retained.values().forEach(stats -> forget(stats, topic));
@@ -175,9 +172,7 @@ final class Scores {
     return stats.score;
   }
 
-  /**
-   * Returns a peer's score without the IP colocation penalty (P6), which depends on other peers.
-   */
+  /// Returns a peer's score without the IP colocation penalty (P6), which depends on other peers.
   double scoreWithoutColocation(PeerStats stats) {
     compute(stats);
     return stats.scoreWithoutColocation;
@@ -225,7 +220,7 @@ final class Scores {
     return stats.silentSince == PeerStats.NOT_SILENT ? 0 : loop.now() - stats.silentSince;
   }
 
-  /** Decays the score counters once a second. */
+  /// Decays the score counters once a second.
   void heartbeat() {
     long now = loop.now();
     state++;
@@ -245,7 +240,7 @@ final class Scores {
     }
   }
 
-  /** All scores, the worst first. */
+  /// All scores, the worst first.
   List<PeerScore> all() {
     List<PeerScore> scores = new ArrayList<>();
     connected.values().forEach(stats -> scores.add(describe(stats)));

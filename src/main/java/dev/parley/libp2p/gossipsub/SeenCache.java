@@ -1,9 +1,7 @@
 package dev.parley.libp2p.gossipsub;
 
-/**
- * The cache of seen message ids, by their hashes. It has two generations; the older one is dropped
- * as a whole after its lifetime or when there are too many. An id costs about 13 bytes.
- */
+/// The cache of seen message ids, by their hashes. It has two generations; the older one is dropped
+/// as a whole after its lifetime or when there are too many. An id costs about 13 bytes.
 final class SeenCache {
 
   private final long lifetimeMillis;
@@ -22,7 +20,7 @@ final class SeenCache {
     return young.contains(hash) || old.contains(hash);
   }
 
-  /** Adds an id. It is kept for at least the lifetime, unless the cache is full. */
+  /// Adds an id. It is kept for at least the lifetime, unless the cache is full.
   void add(long hash, long now) {
     if (young.size() >= perGeneration) {
       turn(now);

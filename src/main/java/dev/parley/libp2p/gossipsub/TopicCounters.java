@@ -4,10 +4,10 @@ import dev.parley.libp2p.pubsub.TopicScoring;
 import dev.parley.libp2p.pubsub.TopicScoring.Counter;
 import dev.parley.libp2p.pubsub.TopicScoring.MeshDeliveries;
 
-/** One peer's score counters in one topic: P1 to P4 of GossipSub 1.1. */
+/// One peer's score counters in one topic: P1 to P4 of GossipSub 1.1.
 final class TopicCounters {
 
-  /** The threshold below which a decayed counter is reset to zero. */
+  /// The threshold below which a decayed counter is reset to zero.
   static final double NEARLY_ZERO = 0.01;
 
   private boolean inMesh;
@@ -22,7 +22,7 @@ final class TopicCounters {
     graftedAt = now;
   }
 
-  /** Keeps the deficit of a peer that leaves the mesh (P3b), so leaving doesn't clear it. */
+  /// Keeps the deficit of a peer that leaves the mesh (P3b), so leaving doesn't clear it.
   void pruned(TopicScoring scoring, long now) {
     double deficit = deficit(scoring.meshDeliveries(), now);
     meshFailure = Math.min(scoring.meshFailure().cap(), meshFailure + deficit * deficit);
@@ -34,7 +34,7 @@ final class TopicCounters {
     meshDelivery(scoring);
   }
 
-  /** Counts a delivery of a mesh peer within the time window. */
+  /// Counts a delivery of a mesh peer within the time window.
   void meshDelivery(TopicScoring scoring) {
     if (inMesh) {
       meshDeliveries = Math.min(scoring.meshDeliveries().cap(), meshDeliveries + 1);
@@ -61,7 +61,7 @@ final class TopicCounters {
     return rest < NEARLY_ZERO ? 0 : rest;
   }
 
-  /** Clears the positive counters, when the peer disconnects. */
+  /// Clears the positive counters, when the peer disconnects.
   void clearPositive() {
     firstDeliveries = 0;
   }

@@ -8,9 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The joined topics. They are found by the bytes of their names, so names in RPCs are never copied.
- */
+/// The joined topics. They are found by the bytes of their names, so names in RPCs are never
+/// copied.
 final class TopicTable {
 
   private final SipHash hash;
@@ -52,7 +51,7 @@ final class TopicTable {
     return Arrays.equals(name, 0, name.length, source, from, from + length) ? topic : null;
   }
 
-  /** Returns the topics in the order in which they were joined. */
+  /// Returns the topics in the order in which they were joined.
   Collection<JoinedTopic> all() {
     return byName.values();
   }

@@ -7,10 +7,10 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Map;
 
-/** The joined topics and their subscribers. */
+/// The joined topics and their subscribers.
 final class Topics {
 
-  /** The number of left topics whose PRUNE backoffs are retained. */
+  /// The number of left topics whose PRUNE backoffs are retained.
   static final int MAX_LEFT = 64;
 
   private static final int MAX_NAME = 1_024;
@@ -90,7 +90,7 @@ final class Topics {
     context.wake().accept(peer);
   }
 
-  /** Sends all subscriptions to a peer. */
+  /// Sends all subscriptions to a peer.
   void introduce(Peer peer) {
     for (JoinedTopic topic : table.all()) {
       if (topic.isSubscribed()) {
@@ -99,7 +99,7 @@ final class Topics {
     }
   }
 
-  /** Repeats subscriptions and GRAFTs for a peer that may have restarted. */
+  /// Repeats subscriptions and GRAFTs for a peer that may have restarted.
   void repeat(Peer peer) {
     introduce(peer);
     for (JoinedTopic topic : table.all()) {
@@ -126,16 +126,15 @@ final class Topics {
     }
   }
 
-  /**
-   * Stores a subscription to an unknown topic, in case it is joined later: peers send it only once.
-   */
+  /// Stores a subscription to an unknown topic, in case it is joined later: peers send it only
+  /// once.
   private static void rememberOther(Peer peer, long hash) {
     if (peer.otherTopics.size() < Peer.MAX_OTHER_TOPICS) {
       peer.otherTopics.add(hash);
     }
   }
 
-  /** Reclassifies a peer in its topics after its protocol version has changed. */
+  /// Reclassifies a peer in its topics after its protocol version has changed.
   void moved(Peer peer) {
     for (JoinedTopic topic : table.all()) {
       if (topic.subscribers().contains(peer)) {

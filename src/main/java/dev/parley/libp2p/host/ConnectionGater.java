@@ -16,18 +16,17 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Accepts or refuses inbound connections by rules, limits and bans, before any cryptography. */
+/// Accepts or refuses inbound connections by rules, limits and bans, before any cryptography.
 final class ConnectionGater {
 
-  /** The maximum number of bans; beyond it the oldest is lifted. */
+  /// The maximum number of bans; beyond it the oldest is lifted.
   private static final int MAX_BANS = 10_000;
 
-  /**
-   * The number of IP addresses that the connect rate limiter tracks. Evicting one resets its limit.
-   */
+  /// The number of IP addresses that the connect rate limiter tracks. Evicting one resets its
+  /// limit.
   private static final int MAX_MACHINES = 4_096;
 
-  /** The time in which an IP address's token bucket refills by its connection limit. */
+  /// The time in which an IP address's token bucket refills by its connection limit.
   private static final int REFILL_SECONDS = 4;
 
   private final Loop loop;
@@ -56,10 +55,8 @@ final class ConnectionGater {
     return rules.allows(connection.remotePeer()) && rules.allows(connection.remoteAddress());
   }
 
-  /**
-   * Admits an inbound connection, or returns why not. An admitted one must later be released with
-   * {@link #leave}.
-   */
+  /// Admits an inbound connection, or returns why not. An admitted one must later be released with
+  /// [#leave].
   @Nullable Refusal enter(Multiaddr remote, int links) {
     Refusal refusal = refusalOf(remote, links);
     if (refusal != null) {
@@ -88,7 +85,7 @@ final class ConnectionGater {
     return connects.tryTake(customer, loop.now()) ? null : Refusal.TOO_OFTEN;
   }
 
-  /** Counts a connection towards its IP address's limit. */
+  /// Counts a connection towards its IP address's limit.
   void hold(Multiaddr remote) {
     IpNetwork ip = IpNetwork.of(remote);
     if (ip != null) {
@@ -103,12 +100,12 @@ final class ConnectionGater {
     }
   }
 
-  /** Whether the rules allow to dial an address. A DNS name is allowed until it is resolved. */
+  /// Whether the rules allow to dial an address. A DNS name is allowed until it is resolved.
   boolean allows(Multiaddr address) {
     return IpNetwork.of(address) == null || rules.allows(address);
   }
 
-  /** Returns why a peer is refused; null if it is accepted. */
+  /// Returns why a peer is refused; null if it is accepted.
   @Nullable Libp2pException refusal(PeerId peer) {
     if (!rules.allows(peer)) {
       counters.refused(Refusal.RULES);
@@ -132,7 +129,7 @@ final class ConnectionGater {
     bannedUntil.merge(peer, until, Math::max);
   }
 
-  /** Removes expired bans. */
+  /// Removes expired bans.
   void sweep() {
     long now = loop.now();
     connects.sweep(now);

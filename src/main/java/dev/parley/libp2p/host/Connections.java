@@ -13,28 +13,22 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The connection manager: tracks a host's open connections by peer, and trims the least used when
- * there are too many.
- */
+/// The connection manager: tracks a host's open connections by peer, and trims the least used when
+/// there are too many.
 final class Connections {
 
-  /** The grace period in which a new connection is not trimmed. */
+  /// The grace period in which a new connection is not trimmed.
   static final long GRACE_MILLIS = 20_000;
 
-  /**
-   * The delay before a redundant connection is closed, by which both sides have chosen the same
-   * primary one.
-   */
+  /// The delay before a redundant connection is closed, by which both sides have chosen the same
+  /// primary one.
   static final long REDUNDANT_MILLIS = 10_000;
 
-  /** The window within which two connections to a peer are treated as a simultaneous dial. */
+  /// The window within which two connections to a peer are treated as a simultaneous dial.
   private static final long SIMULTANEOUS_MILLIS = 10_000;
 
-  /**
-   * The maximum number of connections per peer. It allows for a simultaneous dial, and for dead
-   * connections after a restart.
-   */
+  /// The maximum number of connections per peer. It allows for a simultaneous dial, and for dead
+  /// connections after a restart.
   private static final int MAX_PER_PEER = 4;
 
   interface Watcher {
@@ -59,7 +53,7 @@ final class Connections {
     this.watcher = watcher;
   }
 
-  /** Whether one more connection fits within the hard limit, after trimming others if necessary. */
+  /// Whether one more connection fits within the hard limit, after trimming others if necessary.
   boolean makeRoom() {
     return count < context.limits().hardLimit() || trim() > 0;
   }
@@ -118,7 +112,7 @@ final class Connections {
     return open;
   }
 
-  /** The open connections to a peer, the oldest first. */
+  /// The open connections to a peer, the oldest first.
   List<PeerConnection> of(PeerId remote) {
     List<PeerConnection> open = new ArrayList<>();
     Peer peer = peers.get(remote);
@@ -136,11 +130,9 @@ final class Connections {
     }
   }
 
-  /**
-   * Returns the connection for new streams. After a simultaneous dial both sides choose the one
-   * dialled by the smaller peer id; otherwise it is the newest, since a peer that dials again has
-   * lost the old one.
-   */
+  /// Returns the connection for new streams. After a simultaneous dial both sides choose the one
+  /// dialled by the smaller peer id; otherwise it is the newest, since a peer that dials again has
+  /// lost the old one.
   @Nullable PeerConnection primary(PeerId remote) {
     List<PeerConnection> open = of(remote);
     if (open.isEmpty()) {
@@ -174,7 +166,7 @@ final class Connections {
         });
   }
 
-  /** Closes surplus connections, and redundant ones that this host dialled. */
+  /// Closes surplus connections, and redundant ones that this host dialled.
   void sweep() {
     if (all().size() > context.limits().highWater()) {
       trim();
@@ -186,10 +178,8 @@ final class Connections {
     }
   }
 
-  /**
-   * Whether to close a duplicate connection. Only its dialer does, or each side could close a
-   * different one.
-   */
+  /// Whether to close a duplicate connection. Only its dialer does, or each side could close a
+  /// different one.
   private boolean isRedundant(PeerConnection connection) {
     PeerConnection primary = primary(connection.remotePeer());
     long settled = context.loop().now() - REDUNDANT_MILLIS;
@@ -199,7 +189,7 @@ final class Connections {
         && connection.streamsInUse() == 0;
   }
 
-  /** Closes the least used connections down to the low-water mark; returns how many. */
+  /// Closes the least used connections down to the low-water mark; returns how many.
   private int trim() {
     List<PeerConnection> open = all();
     int surplus = open.size() - context.limits().lowWater();

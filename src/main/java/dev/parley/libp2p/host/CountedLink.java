@@ -8,7 +8,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A raw connection that counts its bytes. */
+/// A raw connection that counts its bytes.
 final class CountedLink implements RawConnection, ForwardingDuplex {
 
   private final RawConnection link;
@@ -21,10 +21,8 @@ final class CountedLink implements RawConnection, ForwardingDuplex {
     this.counters = counters;
   }
 
-  /**
-   * Sets a callback that runs once when more than this many further bytes have arrived; null
-   * removes the limit.
-   */
+  /// Sets a callback that runs once when more than this many further bytes have arrived; null
+  /// removes the limit.
   void limit(long bytes, @Nullable Runnable exceeded) {
     this.allowed = bytes;
     this.exceeded = exceeded;

@@ -16,22 +16,20 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Dials one peer: tries its addresses with short delays between them ("happy eyeballs") until one
- * leads to the peer.
- */
+/// Dials one peer: tries its addresses with short delays between them ("happy eyeballs") until one
+/// leads to the peer.
 final class Dial {
 
-  /** The maximum number of concurrent attempts per dial: IPv4, IPv6, and one more. */
+  /// The maximum number of concurrent attempts per dial: IPv4, IPv6, and one more.
   private static final int MAX_AT_ONCE = 3;
 
-  /** The timeout of a dial, including all addresses and the handshake. */
+  /// The timeout of a dial, including all addresses and the handshake.
   private static final long TIMEOUT_MILLIS = 10_000;
 
-  /** The delay before the next address is tried in parallel. */
+  /// The delay before the next address is tried in parallel.
   private static final long STAGGER_MILLIS = 250;
 
-  /** Opens and upgrades the connections of a dial, and is notified of the results. */
+  /// Opens and upgrades the connections of a dial, and is notified of the results.
   interface Attempts {
 
     Future<RawConnection> link(Multiaddr address, long timeoutMillis);
@@ -66,7 +64,7 @@ final class Dial {
     this.lastFailure = new Libp2pException(Reason.UNREACHABLE, "no address to dial");
   }
 
-  /** Starts dialling. The first connection to be upgraded wins, and all others are closed. */
+  /// Starts dialling. The first connection to be upgraded wins, and all others are closed.
   Future<Upgraded> start() {
     deadline = loop.now() + TIMEOUT_MILLIS;
     timeout =
@@ -77,7 +75,7 @@ final class Dial {
     return promise.future();
   }
 
-  /** Tries this address next. */
+  /// Tries this address next.
   void tryFirst(Multiaddr address) {
     if (tried.contains(address)) {
       return;

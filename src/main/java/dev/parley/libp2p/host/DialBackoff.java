@@ -5,10 +5,10 @@ import dev.parley.base.BoundedMap;
 import dev.parley.libp2p.Loop;
 import java.util.Map;
 
-/** The exponential dial backoff of peers or addresses whose last dials failed. */
+/// The exponential dial backoff of peers or addresses whose last dials failed.
 final class DialBackoff<K> {
 
-  /** The maximum number of tracked backoffs. The oldest is evicted, which ends it early. */
+  /// The maximum number of tracked backoffs. The oldest is evicted, which ends it early.
   private static final int MAX_REMEMBERED = 4_096;
 
   private record Failures(int count, long until) {}
@@ -22,7 +22,7 @@ final class DialBackoff<K> {
     this.backoff = backoff;
   }
 
-  /** Milliseconds until the next attempt is allowed; 0 if it is allowed now. */
+  /// Milliseconds until the next attempt is allowed; 0 if it is allowed now.
   long remaining(K what) {
     Failures known = failures.get(what);
     return known == null ? 0 : Math.max(0, known.until - loop.now());
@@ -39,7 +39,7 @@ final class DialBackoff<K> {
     failures.remove(what);
   }
 
-  /** Removes entries whose backoff ended long ago. */
+  /// Removes entries whose backoff ended long ago.
   void sweep() {
     long longAgo = loop.now() - backoff.maxMillis();
     failures.values().removeIf(each -> each.until < longAgo);

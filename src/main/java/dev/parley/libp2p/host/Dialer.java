@@ -21,13 +21,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Dials peers: one dial for each peer at a time, a limited number in parallel, with backoff. */
+/// Dials peers: one dial for each peer at a time, a limited number in parallel, with backoff.
 final class Dialer implements Dial.Attempts {
 
-  /** How many addresses of a peer are tried. */
+  /// How many addresses of a peer are tried.
   private static final int MAX_ADDRESSES = 8;
 
-  /** A dial and the promise of its callers; {@code peer} is null if any peer is accepted. */
+  /// A dial and the promise of its callers; `peer` is null if any peer is accepted.
   private record Wanted(@Nullable PeerId peer, Dial dial, Promise<Connection> connected) {}
 
   private final Transport transport;
@@ -42,7 +42,7 @@ final class Dialer implements Dial.Attempts {
   private final FailedDials failures;
   private final Map<Object, Wanted> running = new LinkedHashMap<>();
 
-  /** The queued dials to explicitly requested addresses, which have priority. */
+  /// The queued dials to explicitly requested addresses, which have priority.
   private final Map<Object, Wanted> named = new LinkedHashMap<>();
 
   private final Map<Object, Wanted> waiting = new LinkedHashMap<>();
@@ -69,7 +69,7 @@ final class Dialer implements Dial.Attempts {
     this.failures = new FailedDials(loop, options);
   }
 
-  /** Dials a peer at its addresses in the address book. */
+  /// Dials a peer at its addresses in the address book.
   Future<Connection> dial(PeerId peer, List<Multiaddr> own) {
     Wanted known = known(peer);
     if (known != null) {
@@ -91,7 +91,7 @@ final class Dialer implements Dial.Attempts {
     return enqueue(waiting, peer, peer, usable);
   }
 
-  /** Dials an explicitly requested address, bypassing the backoff. */
+  /// Dials an explicitly requested address, bypassing the backoff.
   Future<Connection> dial(Multiaddr address) {
     PeerId peer = address.peer();
     Multiaddr bare = address.withoutPeer();
@@ -188,7 +188,7 @@ final class Dialer implements Dial.Attempts {
     startNext();
   }
 
-  /** Ends the pending dials to a peer that has connected inbound meanwhile. */
+  /// Ends the pending dials to a peer that has connected inbound meanwhile.
   void connected(PeerConnection connection) {
     PeerId peer = connection.remotePeer();
     failures.succeeded(peer);

@@ -9,24 +9,20 @@ import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.Map;
 
-/**
- * Remembers failed dials, for backoff. Addresses come from untrusted peers: after many failed dials
- * to one IP address the host backs off, so that nobody can use it for a DDoS attack.
- */
+/// Remembers failed dials, for backoff. Addresses come from untrusted peers: after many failed
+/// dials to one IP address the host backs off, so that nobody can use it for a DDoS attack.
 final class FailedDials {
 
-  /**
-   * The number of failed dials after which an IP address is backed off. It tolerates many offline
-   * peers behind one address.
-   */
+  /// The number of failed dials after which an IP address is backed off. It tolerates many offline
+  /// peers behind one address.
   private static final int FAILURES_BEFORE_SPARING = 32;
 
   private static final long SPARED_MILLIS = 60_000;
 
-  /** The maximum number of tracked IP addresses. Evicting the oldest resets its failure count. */
+  /// The maximum number of tracked IP addresses. Evicting the oldest resets its failure count.
   private static final int MAX_MACHINES = 4_096;
 
-  /** The backoff after a failed dial, which doubles with each failure. */
+  /// The backoff after a failed dial, which doubles with each failure.
   private static final long FIRST_BACKOFF_MILLIS = 5_000;
 
   private record Failures(int count, long last) {}
@@ -43,12 +39,12 @@ final class FailedDials {
     addresses = new DialBackoff<>(loop, backoff);
   }
 
-  /** Milliseconds until a peer may be dialled again; 0 if it may be now. */
+  /// Milliseconds until a peer may be dialled again; 0 if it may be now.
   long wait(PeerId peer) {
     return peers.remaining(peer);
   }
 
-  /** Whether an address from a peer may be dialled now. */
+  /// Whether an address from a peer may be dialled now.
   boolean mayTry(Multiaddr address) {
     IpNetwork machine = IpNetwork.of(address);
     Failures known = machine == null ? null : machines.get(machine);

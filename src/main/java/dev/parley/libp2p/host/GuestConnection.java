@@ -12,19 +12,19 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import org.jspecify.annotations.Nullable;
 
-/** A connection that awaits admission, with its limits on time, bytes and streams. */
+/// A connection that awaits admission, with its limits on time, bytes and streams.
 final class GuestConnection implements Guest {
 
-  /** The time limit of an unadmitted connection, unless it is renewed. */
+  /// The time limit of an unadmitted connection, unless it is renewed.
   static final long STAY_MILLIS = 10_000;
 
-  /** The time in which an unadmitted inbound connection must open its first stream. */
+  /// The time in which an unadmitted inbound connection must open its first stream.
   static final long SILENT_MILLIS = 3_000;
 
-  /** The limit on the bytes received from an unadmitted connection, unless it is renewed. */
+  /// The limit on the bytes received from an unadmitted connection, unless it is renewed.
   static final int MAX_BYTES = 256 << 10;
 
-  /** The limit on an unadmitted connection's open streams, and on its rejected ones. */
+  /// The limit on an unadmitted connection's open streams, and on its rejected ones.
   static final int MAX_STREAMS = 8;
 
   private final Guests guests;
@@ -62,7 +62,7 @@ final class GuestConnection implements Guest {
     return connection;
   }
 
-  /** Returns the IP network by which unadmitted connections are grouped. */
+  /// Returns the IP network by which unadmitted connections are grouped.
   @Nullable IpNetwork machine() {
     IpNetwork ip = IpNetwork.of(connection.remoteAddress());
     return ip == null ? null : ip.ofOneCustomer();
@@ -76,7 +76,7 @@ final class GuestConnection implements Guest {
     return welcome || protocol.equals(wanted);
   }
 
-  /** Notes a stream that the guest has opened. */
+  /// Notes a stream that the guest has opened.
   void used(String agreed) {
     if (!protocol.equals(agreed)) {
       admit();
@@ -133,7 +133,7 @@ final class GuestConnection implements Guest {
     }
   }
 
-  /** Fails the pending admission when the connection has closed. */
+  /// Fails the pending admission when the connection has closed.
   void closed() {
     endLimits();
     admitted.tryFail(new Libp2pException(Reason.RESET, "the peer closed the connection"));

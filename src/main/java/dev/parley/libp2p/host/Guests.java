@@ -17,26 +17,23 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Registers upgraded connections: immediately, or as unadmitted guests if the host has an {@link
- * AdmissionPolicy}. Guests have limits separate from those of peers, and a new one evicts the
- * oldest of its kind.
- */
+/// Registers upgraded connections: immediately, or as unadmitted guests if the host has an
+/// [AdmissionPolicy]. Guests have limits separate from those of peers, and a new one evicts the
+/// oldest of its kind.
 final class Guests {
 
-  /**
-   * The maximum number of unadmitted inbound connections that the admission policy does not expect.
-   */
+  /// The maximum number of unadmitted inbound connections that the admission policy does not
+  /// expect.
   static final int MAX_STRANGERS = 32;
 
-  /** The maximum number of unexpected guests per IP address, and of any guests per peer id. */
+  /// The maximum number of unexpected guests per IP address, and of any guests per peer id.
   static final int MAX_ALIKE = 4;
 
   private final HostContext context;
   private final Connections connections;
   private final ConnectionGater gater;
 
-  /** The unadmitted connections, oldest first. */
+  /// The unadmitted connections, oldest first.
   private final Set<GuestConnection> guests = new LinkedHashSet<>();
 
   private @Nullable AdmissionPolicy admissionPolicy;
@@ -51,16 +48,14 @@ final class Guests {
     this.admissionPolicy = admissionPolicy;
   }
 
-  /** Returns why the host must not dial; null if it may. */
+  /// Returns why the host must not dial; null if it may.
   @Nullable Libp2pException dialRefusal() {
     String reason = admissionPolicy == null ? null : admissionPolicy.whyNotDial();
     return reason == null ? null : new Libp2pException(Reason.DENIED, reason);
   }
 
-  /**
-   * Registers an upgraded connection that the gater has counted. The future succeeds when its peer
-   * is admitted.
-   */
+  /// Registers an upgraded connection that the gater has counted. The future succeeds when its peer
+  /// is admitted.
   Future<Connection> add(Upgraded upgraded) {
     PeerConnection connection = new PeerConnection(upgraded, context);
     if (admissionPolicy != null) {
@@ -116,7 +111,7 @@ final class Guests {
     }
   }
 
-  /** Returns why a guest cannot be admitted now; null if it can. */
+  /// Returns why a guest cannot be admitted now; null if it can.
   @Nullable Libp2pException refusal(GuestConnection guest) {
     PeerId peer = guest.connection().remotePeer();
     if (guest.connection().isClosed() || !requireNonNull(admissionPolicy).expects(peer)) {

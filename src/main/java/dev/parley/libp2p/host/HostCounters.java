@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Counters of a host since its start. */
+/// Counters of a host since its start.
 final class HostCounters {
 
   long bytesIn;

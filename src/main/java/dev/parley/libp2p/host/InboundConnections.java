@@ -23,18 +23,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens for inbound connections, and upgrades them. */
+/// Listens for inbound connections, and upgrades them.
 final class InboundConnections {
 
   private static final Logger LOG = LoggerFactory.getLogger(InboundConnections.class);
 
-  /** The timeout of an inbound handshake, as in js-libp2p. */
+  /// The timeout of an inbound handshake, as in js-libp2p.
   private static final long UPGRADE_MILLIS = 10_000;
 
-  /**
-   * The handshake timeout while other connections wait. Jitter is added, so that an attacker cannot
-   * predict when slots become free.
-   */
+  /// The handshake timeout while other connections wait. Jitter is added, so that an attacker
+  /// cannot predict when slots become free.
   private static final int HURRIED_MILLIS = 1_000;
 
   private final Transport transport;
@@ -45,7 +43,7 @@ final class InboundConnections {
   private final HostContext context;
   private final List<Listener> listeners = new ArrayList<>();
 
-  /** The connections in their handshake, each with the end of its guaranteed time. */
+  /// The connections in their handshake, each with the end of its guaranteed time.
   private final Map<RawConnection, Long> upgrading = new LinkedHashMap<>();
 
   private Loop.@Nullable Timer hurry;
@@ -66,7 +64,7 @@ final class InboundConnections {
     this.context = context;
   }
 
-  /** Listens on all addresses, or on none if one fails. */
+  /// Listens on all addresses, or on none if one fails.
   Future<Void> listen(List<Multiaddr> addresses) {
     List<Future<Listener>> starting = new ArrayList<>();
     for (Multiaddr address : addresses) {
@@ -85,7 +83,7 @@ final class InboundConnections {
     return listener;
   }
 
-  /** The addresses that others can dial. */
+  /// The addresses that others can dial.
   List<Multiaddr> addresses() {
     Set<Multiaddr> addresses = new LinkedHashSet<>();
     listeners.forEach(listener -> addresses.addAll(listener.reachable()));
@@ -157,10 +155,8 @@ final class InboundConnections {
     return upgrading.size() >= context.limits().pendingInbound();
   }
 
-  /**
-   * Pauses accepting while all handshake slots are in use. New connections wait in the kernel's
-   * backlog.
-   */
+  /// Pauses accepting while all handshake slots are in use. New connections wait in the kernel's
+  /// backlog.
   private void pauseIfFull() {
     if (hurry == null && isFull()) {
       listeners.forEach(Listener::pause);
@@ -183,7 +179,7 @@ final class InboundConnections {
     return Collections.min(upgrading.entrySet(), Map.Entry.comparingByValue());
   }
 
-  /** Aborts the oldest handshake if its guaranteed time is over. */
+  /// Aborts the oldest handshake if its guaranteed time is over.
   private boolean dropSlowest() {
     Map.Entry<RawConnection, Long> slowest = slowest();
     if (slowest.getValue() > context.loop().now()) {

@@ -30,23 +30,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An authenticated, multiplexed connection to a peer. */
+/// An authenticated, multiplexed connection to a peer.
 final class PeerConnection implements Connection {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
 
-  /** The timeout of a stream's protocol negotiation, as in js-libp2p. */
+  /// The timeout of a stream's protocol negotiation, as in js-libp2p.
   private static final long NEGOTIATION_MILLIS = 10_000;
 
-  /**
-   * The rate limit on rejected streams, which cost the peer nothing. Exceeding it closes the
-   * connection.
-   */
+  /// The rate limit on rejected streams, which cost the peer nothing. Exceeding it closes the
+  /// connection.
   private static final int REFUSED_AT_ONCE = 500;
 
   private static final int REFUSED_PER_SECOND = 50;
 
-  /** The background protocols, whose streams do not mark a connection as in use. */
+  /// The background protocols, whose streams do not mark a connection as in use.
   private static final Set<String> UPKEEP =
       Set.of("/ipfs/id/1.0.0", "/ipfs/id/push/1.0.0", "/ipfs/ping/1.0.0");
 
@@ -61,7 +59,7 @@ final class PeerConnection implements Connection {
   private StreamCounts counts = new StreamCounts();
   private @Nullable BiConsumer<PeerConnection, @Nullable Throwable> closeHandler;
 
-  /** The guest state, while the peer is still a guest. */
+  /// The guest state, while the peer is still a guest.
   private @Nullable GuestConnection guest;
 
   private int inboundOpen;
@@ -80,20 +78,18 @@ final class PeerConnection implements Connection {
     this.refusals = new TokenBucket(REFUSED_PER_SECOND, REFUSED_AT_ONCE, openedAt);
   }
 
-  /** Shares the per-protocol stream counts with the peer's other connections. */
+  /// Shares the per-protocol stream counts with the peer's other connections.
   void countIn(StreamCounts ofPeer) {
     counts = ofPeer;
   }
 
-  /** Restricts the connection to the admission protocol; null lifts the restriction. */
+  /// Restricts the connection to the admission protocol; null lifts the restriction.
   void restrictTo(@Nullable GuestConnection guest) {
     this.guest = guest;
   }
 
-  /**
-   * Begins to accept streams. The handler is called once when the connection has ended; a second
-   * call replaces it.
-   */
+  /// Begins to accept streams. The handler is called once when the connection has ended; a second
+  /// call replaces it.
   void start(BiConsumer<PeerConnection, @Nullable Throwable> handler) {
     boolean started = closeHandler != null;
     closeHandler = handler;
@@ -162,7 +158,7 @@ final class PeerConnection implements Connection {
     this.info = info;
   }
 
-  /** Returns the number of open streams, excluding those of background protocols. */
+  /// Returns the number of open streams, excluding those of background protocols.
   int streamsInUse() {
     return streamsInUse;
   }
@@ -171,7 +167,7 @@ final class PeerConnection implements Connection {
     return streams.size();
   }
 
-  /** Returns when the last application stream was opened or closed. */
+  /// Returns when the last application stream was opened or closed.
   long lastUsedAt() {
     return lastUsedAt;
   }
@@ -240,7 +236,7 @@ final class PeerConnection implements Connection {
     return guest == null ? context.protocols().names() : List.of(guest.protocol());
   }
 
-  /** Resets a refused stream; ends the connection after too many of them. */
+  /// Resets a refused stream; ends the connection after too many of them.
   private void refuse(Duplex duplex, Refusal why, Throwable cause) {
     if (closing || session.isClosed()) {
       return;
@@ -301,7 +297,7 @@ final class PeerConnection implements Connection {
     return (isInitiator() ? "to " : "from ") + remotePeer + " at " + remoteAddress();
   }
 
-  /** Accounts for one stream in the connection's limits, from its first byte until it ends. */
+  /// Accounts for one stream in the connection's limits, from its first byte until it ends.
   private final class Slot {
 
     private final boolean initiator;

@@ -40,15 +40,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A libp2p host over any {@link Transport}. */
+/// A libp2p host over any [Transport].
 public final class PeerHost implements Host, Connections.Watcher {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerHost.class);
 
-  /** How often idle connections and expired entries are removed. */
+  /// How often idle connections and expired entries are removed.
   private static final long SWEEP_MILLIS = 5_000;
 
-  /** The graceful shutdown timeout, for peers that do not read. */
+  /// The graceful shutdown timeout, for peers that do not read.
   private static final long GOODBYE_MILLIS = 5_000;
 
   private final Loop loop;
@@ -97,16 +97,14 @@ public final class PeerHost implements Host, Connections.Watcher {
     sweep = loop.every(SWEEP_MILLIS, this::sweep);
   }
 
-  /**
-   * Builds the yamux options, with twice the host's stream limit, which applies to each direction.
-   */
+  /// Builds the yamux options, with twice the host's stream limit, which applies to each direction.
   private YamuxOptions yamux() {
     return YamuxOptions.DEFAULT
         .withMaxStreams(2 * options.limits().streamsPerConnection())
         .withConnectionMemory(ConnectionLimits.CONNECTION_MEMORY);
   }
 
-  /** Starts a host; to be called on its loop. It listens once it is prepared. */
+  /// Starts a host; to be called on its loop. It listens once it is prepared.
   public static Future<PeerHost> start(
       Loop loop,
       Transport transport,
@@ -133,10 +131,8 @@ public final class PeerHost implements Host, Connections.Watcher {
     }
   }
 
-  /**
-   * Returns the listen addresses plus the observed public ones, which behind NAT are on no local
-   * interface.
-   */
+  /// Returns the listen addresses plus the observed public ones, which behind NAT are on no local
+  /// interface.
   private List<Multiaddr> ownAddresses() {
     Set<Multiaddr> own = new LinkedHashSet<>(inbound.addresses());
     if (!own.isEmpty()) {
@@ -202,10 +198,8 @@ public final class PeerHost implements Host, Connections.Watcher {
     return known == null ? dialer.dial(address) : known;
   }
 
-  /**
-   * Returns the existing connection, or a failure if dialling is useless; null if the peer must be
-   * dialled.
-   */
+  /// Returns the existing connection, or a failure if dialling is useless; null if the peer must be
+  /// dialled.
   private @Nullable Future<Connection> withoutDialling(PeerId peer) {
     if (closing) {
       return Future.failedFuture(new Libp2pException(Reason.CLOSED, "the host is closed"));
@@ -251,10 +245,8 @@ public final class PeerHost implements Host, Connections.Watcher {
     protocolsChanged();
   }
 
-  /**
-   * Triggers an identify push. The null check is needed because identify and ping register during
-   * construction.
-   */
+  /// Triggers an identify push. The null check is needed because identify and ping register during
+  /// construction.
   private void protocolsChanged() {
     if (identify != null && !closing) {
       identify.changed();
@@ -400,7 +392,7 @@ public final class PeerHost implements Host, Connections.Watcher {
     return closed.future();
   }
 
-  /** Completes when the host is closed, whoever closed it. */
+  /// Completes when the host is closed, whoever closed it.
   public Future<Void> closed() {
     return closed.future();
   }

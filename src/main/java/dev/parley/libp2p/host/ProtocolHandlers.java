@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The protocols of a host and their stream handlers. */
+/// The protocols of a host and their stream handlers.
 final class ProtocolHandlers {
 
   private record Answer(StreamLimits limits, Handler<Stream> handler) {}

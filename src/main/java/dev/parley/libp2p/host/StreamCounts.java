@@ -3,13 +3,13 @@ package dev.parley.libp2p.host;
 import java.util.HashMap;
 import java.util.Map;
 
-/** How many streams of each protocol a peer has open, over all its connections. */
+/// How many streams of each protocol a peer has open, over all its connections.
 final class StreamCounts {
 
   private final Map<String, Integer> inbound = new HashMap<>();
   private final Map<String, Integer> outbound = new HashMap<>();
 
-  /** Reserves a stream slot; returns false at the limit. */
+  /// Reserves a stream slot; returns false at the limit.
   boolean take(String protocol, boolean initiator, int limit) {
     Map<String, Integer> counts = initiator ? outbound : inbound;
     int open = counts.getOrDefault(protocol, 0);

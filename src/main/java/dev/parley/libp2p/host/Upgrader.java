@@ -18,20 +18,18 @@ import io.vertx.core.Promise;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Upgrades a raw connection: negotiates the security protocol, runs its handshake, and negotiates
- * the stream multiplexer.
- */
+/// Upgrades a raw connection: negotiates the security protocol, runs its handshake, and negotiates
+/// the stream multiplexer.
 final class Upgrader {
 
   @FunctionalInterface
   interface Admission {
 
-    /** Returns why a peer is refused; null if it is accepted. */
+    /// Returns why a peer is refused; null if it is accepted.
     @Nullable Libp2pException refusal(PeerId peer);
   }
 
-  /** An authenticated, multiplexed connection. */
+  /// An authenticated, multiplexed connection.
   record Upgraded(
       CountedLink link,
       boolean initiator,
@@ -54,7 +52,7 @@ final class Upgrader {
     this.admission = admission;
   }
 
-  /** Upgrades a raw connection, and closes it on failure or timeout. */
+  /// Upgrades a raw connection, and closes it on failure or timeout.
   Future<Upgraded> upgrade(
       CountedLink link, boolean initiator, @Nullable PeerId expected, long timeoutMillis) {
     Promise<Upgraded> promise = Promise.promise();
@@ -110,7 +108,7 @@ final class Upgrader {
     return refusal == null ? Future.succeededFuture(secured) : Future.failedFuture(refusal);
   }
 
-  /** Early muxer negotiation: the other side may have named its muxers in the handshake. */
+  /// Early muxer negotiation: the other side may have named its muxers in the handshake.
   private Future<Secured> muxed(Secured secured, boolean initiator, long timeoutMillis) {
     List<String> named = secured.remoteMuxers();
     if (named.contains(YamuxSession.PROTOCOL)) {

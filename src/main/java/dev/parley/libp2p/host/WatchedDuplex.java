@@ -5,7 +5,7 @@ import dev.parley.libp2p.transport.ForwardingDuplex;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the connection when a duplex has closed, whatever handlers its user sets. */
+/// Tells the connection when a duplex has closed, whatever handlers its user sets.
 final class WatchedDuplex implements ForwardingDuplex {
 
   private final Duplex duplex;

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads address lists of peers; addresses of unknown kinds are skipped. */
+/// Reads address lists of peers; addresses of unknown kinds are skipped.
 final class AddressList {
 
   private AddressList() {}
 
-  /** Decodes an address; null if it is malformed or unknown. */
+  /// Decodes an address; null if it is malformed or unknown.
   static @Nullable Multiaddr read(byte[] encoded) {
     try {
       return Multiaddr.decode(encoded);
@@ -21,7 +21,7 @@ final class AddressList {
     }
   }
 
-  /** Adds an address if it can be decoded and the list has room. */
+  /// Adds an address if it can be decoded and the list has room.
   static void add(List<Multiaddr> addresses, byte[] encoded, int max) {
     Multiaddr address = addresses.size() < max ? read(encoded) : null;
     if (address != null) {
@@ -29,7 +29,7 @@ final class AddressList {
     }
   }
 
-  /** Removes the peer id from each address; skips addresses of other peers. */
+  /// Removes the peer id from each address; skips addresses of other peers.
   static List<Multiaddr> of(PeerId peer, List<Multiaddr> addresses) {
     List<Multiaddr> own = new ArrayList<>(addresses.size());
     for (Multiaddr address : addresses) {

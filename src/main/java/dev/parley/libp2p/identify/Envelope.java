@@ -12,13 +12,11 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 
-/**
- * A signed envelope (libp2p RFC 0002): a payload, its type and a signature for one purpose.
- * Decoding doesn't verify; {@link #isSignedFor} does.
- */
+/// A signed envelope (libp2p RFC 0002): a payload, its type and a signature for one purpose.
+/// Decoding doesn't verify; [#isSignedFor] does.
 public record Envelope(PublicKey key, byte[] payloadType, byte[] payload, byte[] signature) {
 
-  /** The maximum size of an envelope, which is that of an identify frame. */
+  /// The maximum size of an envelope, which is that of an identify frame.
   static final int MAX_LENGTH = 8_192;
 
   private static final int MAX_TYPE = 32;
@@ -34,7 +32,7 @@ public record Envelope(PublicKey key, byte[] payloadType, byte[] payload, byte[]
     return new Envelope(key.publicKey(), payloadType, payload, signature);
   }
 
-  /** Reads an envelope without checking its signature. */
+  /// Reads an envelope without checking its signature.
   public static Envelope decode(byte[] encoded) {
     if (encoded.length > MAX_LENGTH) {
       throw new MalformedException("an envelope has at most " + MAX_LENGTH + " bytes");
@@ -68,7 +66,7 @@ public record Envelope(PublicKey key, byte[] payloadType, byte[] payload, byte[]
         .toBytes();
   }
 
-  /** Verifies the envelope's signature for this domain separation string. */
+  /// Verifies the envelope's signature for this domain separation string.
   public boolean isSignedFor(String domain) {
     return key.verify(signedBytes(domain, payloadType, payload), signature);
   }

@@ -24,10 +24,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The libp2p identify protocol: exchanges addresses and supported protocols with the peer of each
- * new connection, and pushes changes. The host calls {@link #opened} and {@link #closed}.
- */
+/// The libp2p identify protocol: exchanges addresses and supported protocols with the peer of each
+/// new connection, and pushes changes. The host calls [#opened] and [#closed].
 public final class Identify {
 
   public static final String PROTOCOL = "/ipfs/id/1.0.0";
@@ -35,27 +33,25 @@ public final class Identify {
 
   private static final Logger LOG = LoggerFactory.getLogger(Identify.class);
 
-  /** Allows one identify stream per connection, of which a simultaneous dial creates two. */
+  /// Allows one identify stream per connection, of which a simultaneous dial creates two.
   private static final StreamLimits LIMITS = new StreamLimits(2, 2);
 
   private static final StreamLimits PUSH_LIMITS = new StreamLimits(1, 2);
 
-  /**
-   * The number of identify attempts, since the first may fail while the peer is still in its
-   * handshake.
-   */
+  /// The number of identify attempts, since the first may fail while the peer is still in its
+  /// handshake.
   private static final int MAX_ATTEMPTS = 3;
 
-  /** How often a connected peer's addresses are refreshed within their time to live. */
+  /// How often a connected peer's addresses are refreshed within their time to live.
   private static final int RENEWALS = 4;
 
-  /** The timeout of a request. */
+  /// The timeout of a request.
   private static final long TIMEOUT_MILLIS = 5_000;
 
-  /** How long changes are collected before a push. */
+  /// How long changes are collected before a push.
   private static final long PUSH_DELAY_MILLIS = 1_000;
 
-  /** How long a peer's addresses outlive its connection. */
+  /// How long a peer's addresses outlive its connection.
   private static final long ADDRESS_LIFETIME_MILLIS = 3_600_000;
 
   private final Host host;
@@ -69,13 +65,11 @@ public final class Identify {
   private Loop.@Nullable Timer push;
   private boolean closed;
 
-  /**
-   * Registers the protocol handlers; the host must be ready for that.
-   *
-   * @param agentVersion the program and its version
-   * @param identified called after the address book was updated, for the first response and each
-   *     change
-   */
+  /// Registers the protocol handlers; the host must be ready for that.
+  ///
+  /// @param agentVersion the program and its version
+  /// @param identified called after the address book was updated, for the first response and each
+  ///   change
   public Identify(Host host, String agentVersion, BiConsumer<Connection, PeerInfo> identified) {
     this.host = host;
     this.loop = host.loop();
@@ -88,7 +82,7 @@ public final class Identify {
     host.handle(PUSH_PROTOCOL, PUSH_LIMITS, this::pushed);
   }
 
-  /** Sends an identify request on a new connection. */
+  /// Sends an identify request on a new connection.
   public void opened(Connection connection) {
     ask(exchangeOf(connection));
   }
@@ -97,19 +91,19 @@ public final class Identify {
     exchanges.remove(connection);
   }
 
-  /** Schedules a push, since the host's protocols or addresses have changed. */
+  /// Schedules a push, since the host's protocols or addresses have changed.
   public void changed() {
     if (push == null && !closed) {
       push = loop.schedule(PUSH_DELAY_MILLIS, this::pushToAll);
     }
   }
 
-  /** The addresses at which peers see this host. */
+  /// The addresses at which peers see this host.
   public ObservedAddresses observed() {
     return observed;
   }
 
-  /** Cancels the timers, and unregisters the protocol handlers. */
+  /// Cancels the timers, and unregisters the protocol handlers.
   public void close() {
     closed = true;
     renewal.cancel();
@@ -165,7 +159,7 @@ public final class Identify {
     send(stream, own.to(stream.connection().remoteAddress()));
   }
 
-  /** Sends the message; resets the stream after a timeout. */
+  /// Sends the message; resets the stream after a timeout.
   private Future<Void> send(Stream stream, byte[] message) {
     Promise<Void> over = Promise.promise();
     Loop.Timer timeout = loop.schedule(TIMEOUT_MILLIS, stream::reset);
@@ -238,7 +232,7 @@ public final class Identify {
     List.copyOf(exchanges.values()).forEach(this::pushIfStale);
   }
 
-  /** Pushes the changes since the last message to a peer, if it supports that. */
+  /// Pushes the changes since the last message to a peer, if it supports that.
   private void pushIfStale(IdentifyExchange peer) {
     boolean listens = peer.info != null && peer.info.speaks(PUSH_PROTOCOL);
     int version = own.version();
@@ -259,9 +253,7 @@ public final class Identify {
     pushIfStale(peer);
   }
 
-  /**
-   * Retries a failed identify push with the next one, since some peers accept only one at a time.
-   */
+  /// Retries a failed identify push with the next one, since some peers accept only one at a time.
   private void pushFailed(IdentifyExchange peer, Throwable failure) {
     LOG.debug("{} took no push: {}", peer.connection.remotePeer(), failure.toString());
     peer.pushing = false;

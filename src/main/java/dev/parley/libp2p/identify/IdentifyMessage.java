@@ -12,36 +12,26 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An identify message. A peer may split it into frames: a later frame extends the lists and
- * replaces other fields.
- */
+/// An identify message. A peer may split it into frames: a later frame extends the lists and
+/// replaces other fields.
 final class IdentifyMessage {
 
   static final int MAX_FRAME = 8_192;
 
-  /**
-   * The maximum number of frames per identify message, which other implementations do not exceed.
-   */
+  /// The maximum number of frames per identify message, which other implementations do not exceed.
   static final int MAX_FRAMES = 10;
 
   static final int MAX_ADDRESSES = PeerRecord.MAX_ADDRESSES;
 
-  /**
-   * The maximum number of a peer's protocols that are kept. Large public nodes have about fifty.
-   */
+  /// The maximum number of a peer's protocols that are kept. Large public nodes have about fifty.
   static final int MAX_PROTOCOLS = 128;
 
-  /**
-   * The maximum length of a protocol id. Multistream-select allows longer ones, but none are in
-   * use.
-   */
+  /// The maximum length of a protocol id. Multistream-select allows longer ones, but none are in
+  /// use.
   static final int MAX_PROTOCOL = 128;
 
-  /**
-   * The limit on the total size of a peer's protocol ids, which stay in memory as long as the
-   * connection.
-   */
+  /// The limit on the total size of a peer's protocol ids, which stay in memory as long as the
+  /// connection.
   static final int MAX_PROTOCOLS_BYTES = 4_096;
 
   private static final int MAX_VERSION = 128;
@@ -70,7 +60,7 @@ final class IdentifyMessage {
     return message;
   }
 
-  /** Merges one received frame into the message. */
+  /// Merges one received frame into the message.
   void merge(byte[] frame) {
     if (frame.length > MAX_FRAME) {
       throw new MalformedException("a frame of identify has at most " + MAX_FRAME + " bytes");
@@ -112,7 +102,7 @@ final class IdentifyMessage {
     }
   }
 
-  /** Sanitizes a peer's version string for logs: truncated, and on one line. */
+  /// Sanitizes a peer's version string for logs: truncated, and on one line.
   private static String version(byte[] utf8) {
     int length = Math.min(utf8.length, MAX_VERSION * MAX_BYTES_PER_LETTER);
     String text = new String(utf8, 0, length, StandardCharsets.UTF_8);

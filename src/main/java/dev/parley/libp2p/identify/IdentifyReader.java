@@ -11,7 +11,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one identify message, which may have several frames, up to the end of its stream. */
+/// Reads one identify message, which may have several frames, up to the end of its stream.
 final class IdentifyReader {
 
   private final Stream stream;
@@ -25,7 +25,7 @@ final class IdentifyReader {
     this.timeout = loop.schedule(timeoutMillis, this::timedOut);
   }
 
-  /** Reads the message of a stream, then closes it. */
+  /// Reads the message of a stream, then closes it.
   static Future<IdentifyMessage> read(Stream stream, Loop loop, long timeoutMillis) {
     IdentifyReader reader = new IdentifyReader(stream, loop, timeoutMillis);
     FramedStream framed =
@@ -59,7 +59,7 @@ final class IdentifyReader {
     read.tryComplete(message);
   }
 
-  /** Accepts a complete message if the peer only forgot to close the stream. */
+  /// Accepts a complete message if the peer only forgot to close the stream.
   private void timedOut() {
     stream.reset();
     if (frames > 0) {

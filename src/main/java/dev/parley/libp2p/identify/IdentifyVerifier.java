@@ -13,25 +13,25 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Validates identify messages against their sender's authenticated identity. */
+/// Validates identify messages against their sender's authenticated identity.
 final class IdentifyVerifier {
 
-  /** The size of the cache of signed peer records, which outlive a connection. */
+  /// The size of the cache of signed peer records, which outlive a connection.
   private static final int MAX_RECORDS = 512;
 
-  /** The tolerated clock skew of a signed peer record. */
+  /// The tolerated clock skew of a signed peer record.
   private static final long AHEAD_MILLIS = 60_000;
 
   private final LongSupplier wallClock;
 
-  /** An LRU cache of the newest record of each peer. */
+  /// An LRU cache of the newest record of each peer.
   private final Map<PeerId, PeerRecord> newest = new BoundedMap<>(MAX_RECORDS);
 
   IdentifyVerifier(LongSupplier wallClock) {
     this.wallClock = wallClock;
   }
 
-  /** Validates an identify response, which unlike a push must contain the public key. */
+  /// Validates an identify response, which unlike a push must contain the public key.
   PeerInfo answer(Connection connection, IdentifyMessage message) {
     if (message.publicKey == null) {
       throw new MalformedException("identify has no public key");
@@ -39,7 +39,7 @@ final class IdentifyVerifier {
     return info(connection.remotePeer(), message, null);
   }
 
-  /** Applies a push: it changes only the fields that it contains. */
+  /// Applies a push: it changes only the fields that it contains.
   PeerInfo push(Connection connection, IdentifyMessage message, @Nullable PeerInfo known) {
     return info(connection.remotePeer(), message, known);
   }

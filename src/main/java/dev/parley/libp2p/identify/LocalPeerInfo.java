@@ -9,22 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The host's own identify message; it is signed again only after its addresses or protocols
- * changed.
- */
+/// The host's own identify message; it is signed again only after its addresses or protocols
+/// changed.
 final class LocalPeerInfo {
 
-  /**
-   * The size limit of this host's identify message. Some peers read only 4096 bytes, including the
-   * observed address.
-   */
+  /// The size limit of this host's identify message. Some peers read only 4096 bytes, including the
+  /// observed address.
   private static final int MAX_LENGTH = 4_096 - Multiaddr.MAX_LENGTH - 32;
 
-  /** The maximum number of announced addresses, which other implementations all accept. */
+  /// The maximum number of announced addresses, which other implementations all accept.
   private static final int MAX_ADDRESSES = 16;
 
-  /** The protocol version of the public libp2p network. */
+  /// The protocol version of the public libp2p network.
   private static final String PROTOCOL_VERSION = "ipfs/0.1.0";
 
   private static final int MAX_VERSION = 128;
@@ -45,13 +41,13 @@ final class LocalPeerInfo {
     this.agentVersion = agentVersion;
   }
 
-  /** Returns a version that increments whenever the host's addresses or protocols change. */
+  /// Returns a version that increments whenever the host's addresses or protocols change.
   int version() {
     refresh();
     return version;
   }
 
-  /** The encoded message for a peer, with the address at which this host sees it. */
+  /// The encoded message for a peer, with the address at which this host sees it.
   byte[] to(Multiaddr observedAddress) {
     refresh();
     message.observedAddress = observedAddress;
@@ -69,9 +65,7 @@ final class LocalPeerInfo {
     message = fitting();
   }
 
-  /**
-   * Builds the identify message with as many addresses, and then protocols, as fit its size limit.
-   */
+  /// Builds the identify message with as many addresses, and then protocols, as fit its size limit.
   private IdentifyMessage fitting() {
     List<Multiaddr> told =
         new ArrayList<>(

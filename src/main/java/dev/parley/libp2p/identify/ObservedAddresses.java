@@ -19,31 +19,25 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds this host's public addresses from what other peers report. Each {@link IpGroup} has one
- * vote, so an attacker needs peers in more networks than all honest peers together to make the host
- * announce a false address.
- */
+/// Finds this host's public addresses from what other peers report. Each [IpGroup] has one vote, so
+/// an attacker needs peers in more networks than all honest peers together to make the host
+/// announce a false address.
 public final class ObservedAddresses {
 
-  /**
-   * The quorum of IP groups that must report an address. Fewer could all belong to one operator.
-   */
+  /// The quorum of IP groups that must report an address. Fewer could all belong to one operator.
   static final int MIN_GROUPS = 4;
 
   static final int MAX_OBSERVERS = 256;
 
-  /** How long a disconnected peer's observation stays valid. */
+  /// How long a disconnected peer's observation stays valid.
   private static final long LIFETIME_MILLIS = 3_600_000;
 
   private final Loop loop;
   private final Predicate<PeerId> isConnected;
   private final Map<PeerId, Observation> observations = new BoundedMap<>(MAX_OBSERVERS);
 
-  /**
-   * This host's address as a peer has observed it. The port is 0 for an outbound connection, whose
-   * port is ephemeral.
-   */
+  /// This host's address as a peer has observed it. The port is 0 for an outbound connection, whose
+  /// port is ephemeral.
   private record Observation(AddressProtocol family, String ip, int port, IpGroup by, long at) {}
 
   ObservedAddresses(Loop loop, Predicate<PeerId> isConnected) {
@@ -51,7 +45,7 @@ public final class ObservedAddresses {
     this.isConnected = isConnected;
   }
 
-  /** Records the address at which a peer sees this host, replacing its earlier observation. */
+  /// Records the address at which a peer sees this host, replacing its earlier observation.
   void observed(Connection connection, @Nullable Multiaddr seen) {
     // Use only TCP observations: over WebSocket, a peer sees the HTTP port and possibly a proxy.
     if (seen == null || !seen.isTcp() || Reach.of(seen) != Reach.ANYWHERE) {
@@ -68,12 +62,10 @@ public final class ObservedAddresses {
         new Observation(family, requireNonNull(seen.host()), port, by, loop.now()));
   }
 
-  /**
-   * Returns the public addresses on which a majority of networks agrees: at most one for IPv4 and
-   * one for IPv6.
-   *
-   * @param listening the host's listen addresses, for the port
-   */
+  /// Returns the public addresses on which a majority of networks agrees: at most one for IPv4 and
+  /// one for IPv6.
+  ///
+  /// @param listening the host's listen addresses, for the port
   public List<Multiaddr> agreed(List<Multiaddr> listening) {
     long now = loop.now();
     observations
@@ -104,7 +96,7 @@ public final class ObservedAddresses {
     }
   }
 
-  /** The address that the majority of networks reports, if there are enough. */
+  /// The address that the majority of networks reports, if there are enough.
   private @Nullable String mostSeenIp(AddressProtocol family) {
     Map<String, Set<IpGroup>> groups = new LinkedHashMap<>();
     for (Observation observation : observations.values()) {
@@ -122,7 +114,7 @@ public final class ObservedAddresses {
     return null;
   }
 
-  /** The port that most peers dialled; 0 if only one network reports it. */
+  /// The port that most peers dialled; 0 if only one network reports it.
   private int mostSeenPort(String ip) {
     Map<Integer, Set<IpGroup>> groups = new LinkedHashMap<>();
     for (Observation observation : observations.values()) {

@@ -10,19 +10,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * The addresses of a peer, signed by it (libp2p RFC 0003).
- *
- * @param seq unsigned sequence number; the highest record of a peer wins
- */
+/// The addresses of a peer, signed by it (libp2p RFC 0003).
+///
+/// @param seq unsigned sequence number; the highest record of a peer wins
 public record PeerRecord(PeerId peer, long seq, List<Multiaddr> addresses) {
 
-  /** The maximum number of addresses read from a peer record. */
+  /// The maximum number of addresses read from a peer record.
   static final int MAX_ADDRESSES = 32;
 
   private static final String DOMAIN = "libp2p-peer-record";
 
-  /** The multicodec code libp2p-peer-record. */
+  /// The multicodec code libp2p-peer-record.
   private static final byte[] PAYLOAD_TYPE = {0x03, 0x01};
 
   private static final int PEER = 1;
@@ -34,7 +32,7 @@ public record PeerRecord(PeerId peer, long seq, List<Multiaddr> addresses) {
     addresses = List.copyOf(addresses);
   }
 
-  /** Reads a record and verifies that its peer signed it. */
+  /// Reads a record and verifies that its peer signed it.
   public static PeerRecord open(Envelope envelope) {
     if (!Arrays.equals(envelope.payloadType(), PAYLOAD_TYPE)) {
       throw new MalformedException("an envelope holds something else than a peer record");
@@ -54,7 +52,7 @@ public record PeerRecord(PeerId peer, long seq, List<Multiaddr> addresses) {
     return Envelope.seal(key, DOMAIN, PAYLOAD_TYPE, encoded());
   }
 
-  /** Reads a record without verifying it. */
+  /// Reads a record without verifying it.
   static PeerRecord decode(byte[] encoded) {
     PeerId peer = null;
     long seq = 0;

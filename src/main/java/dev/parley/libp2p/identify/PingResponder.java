@@ -7,13 +7,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.buffer.Buffer;
 
-/** Echoes the pings of one stream, 32 bytes each. */
+/// Echoes the pings of one stream, 32 bytes each.
 final class PingResponder {
 
-  /** The rate limit on echoed pings. Further ones wait until the next second. */
+  /// The rate limit on echoed pings. Further ones wait until the next second.
   static final int MAX_PER_SECOND = 1_000;
 
-  /** The idle timeout of a ping stream. Some peers ping every 15 seconds on the same stream. */
+  /// The idle timeout of a ping stream. Some peers ping every 15 seconds on the same stream.
   static final long IDLE_MILLIS = 60_000;
 
   private static final long SECOND_MILLIS = 1_000;

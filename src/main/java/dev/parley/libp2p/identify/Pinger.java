@@ -16,13 +16,13 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Pings one peer, one ping after the other, on one stream. */
+/// Pings one peer, one ping after the other, on one stream.
 final class Pinger {
 
-  /** The maximum number of queued pings; further calls fail. */
+  /// The maximum number of queued pings; further calls fail.
   static final int MAX_WAITING = 64;
 
-  /** An unused stream is closed after this time. */
+  /// An unused stream is closed after this time.
   private static final long IDLE_MILLIS = 30_000;
 
   private final Host host;
@@ -34,7 +34,7 @@ final class Pinger {
   private @Nullable Stream stream;
   private Loop.@Nullable Timer idle;
 
-  /** A ping and the received part of its echo. */
+  /// A ping and the received part of its echo.
   private static final class Question {
 
     final Promise<Long> answered;
@@ -149,10 +149,8 @@ final class Pinger {
     }
   }
 
-  /**
-   * Handles a closed stream. A ping on a reused stream is retried once on a new one, since the peer
-   * may close an idle stream at any time.
-   */
+  /// Handles a closed stream. A ping on a reused stream is retried once on a new one, since the
+  /// peer may close an idle stream at any time.
   private void closed(Stream closed, @Nullable Throwable cause) {
     if (closed != stream) {
       return;
@@ -180,7 +178,7 @@ final class Pinger {
     }
   }
 
-  /** Completes the current ping and starts the next. */
+  /// Completes the current ping and starts the next.
   private void finish(Question question) {
     question.timeout.cancel();
     asked = null;

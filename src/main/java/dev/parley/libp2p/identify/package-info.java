@@ -1,7 +1,5 @@
-/**
- * The identify protocol, which exchanges keys, addresses and supported protocols, and the ping
- * protocol, which checks liveness.
- */
+/// The identify protocol, which exchanges keys, addresses and supported protocols, and the ping
+/// protocol, which checks liveness.
 @NullMarked
 package dev.parley.libp2p.identify;
 

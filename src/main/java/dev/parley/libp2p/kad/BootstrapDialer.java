@@ -14,16 +14,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Dials bootstrap peers and known peers, with exponential backoff, while the routing table is
- * empty.
- */
+/// Dials bootstrap peers and known peers, with exponential backoff, while the routing table is
+/// empty.
 final class BootstrapDialer {
 
-  /** The maximum number of bootstrap addresses; more are ignored. */
+  /// The maximum number of bootstrap addresses; more are ignored.
   private static final int MAX_SEEDS = 64;
 
-  /** How many peers of the address book are tried in each round. */
+  /// How many peers of the address book are tried in each round.
   private static final int REMEMBERED = 8;
 
   private static final Backoff BACKOFF = new Backoff(1_000, 60_000);
@@ -36,9 +34,7 @@ final class BootstrapDialer {
   private int rounds;
   private boolean closed;
 
-  /**
-   * @param connected called with each connection to a bootstrap peer, also if it existed before
-   */
+  /// @param connected called with each connection to a bootstrap peer, also if it existed before
   BootstrapDialer(Host host, RoutingTable table, Consumer<Connection> connected) {
     this.host = host;
     this.table = table;
@@ -53,7 +49,7 @@ final class BootstrapDialer {
     }
   }
 
-  /** Starts dialling bootstrap peers, unless that is already running. */
+  /// Starts dialling bootstrap peers, unless that is already running.
   void open() {
     if (next == null && !closed) {
       rounds = 0;
@@ -61,7 +57,7 @@ final class BootstrapDialer {
     }
   }
 
-  /** Stops dialling bootstrap peers, once the routing table has a contact. */
+  /// Stops dialling bootstrap peers, once the routing table has a contact.
   void entered() {
     if (next != null) {
       next.cancel();
@@ -81,7 +77,7 @@ final class BootstrapDialer {
     remembered().forEach(peer -> host.connect(peer).onSuccess(connected::accept));
   }
 
-  /** Dials a bootstrap peer that is not in the routing table, to heal a network partition. */
+  /// Dials a bootstrap peer that is not in the routing table, to heal a network partition.
   void retryOneSeed() {
     List<Multiaddr> missing = new ArrayList<>();
     for (Multiaddr seed : seeds) {

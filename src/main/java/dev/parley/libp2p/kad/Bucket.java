@@ -8,24 +8,23 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A k-bucket: the contacts at one distance from this node, and the replacement candidates. */
+/// A k-bucket: the contacts at one distance from this node, and the replacement candidates.
 final class Bucket {
 
-  /**
-   * The size of a bucket's replacement cache, which is small because its candidates are unverified.
-   */
+  /// The size of a bucket's replacement cache, which is small because its candidates are
+  /// unverified.
   static final int MAX_SPARES = 8;
 
   private final int size;
   private final int perNeighbourhood;
 
-  /** The bucket's contacts, least recently seen first. */
+  /// The bucket's contacts, least recently seen first.
   private final List<TableEntry> contacts = new ArrayList<>();
 
-  /** The replacement cache, in order of arrival. */
+  /// The replacement cache, in order of arrival.
   private final List<TableEntry> spares = new ArrayList<>();
 
-  /** When a key in this bucket was last looked up. */
+  /// When a key in this bucket was last looked up.
   private long lookedUpAt;
 
   Bucket(int size, int perNeighbourhood, long now) {
@@ -67,13 +66,13 @@ final class Bucket {
     contacts.remove(contact);
   }
 
-  /** Marks a contact as the most recently seen. */
+  /// Marks a contact as the most recently seen.
   void answered(TableEntry contact) {
     contacts.remove(contact);
     contacts.add(contact);
   }
 
-  /** The contact that has been failing for the longest time. */
+  /// The contact that has been failing for the longest time.
   @Nullable TableEntry worstSuspect() {
     TableEntry worst = null;
     for (TableEntry contact : contacts) {
@@ -85,12 +84,12 @@ final class Bucket {
     return worst;
   }
 
-  /** Returns the least recently seen contact. */
+  /// Returns the least recently seen contact.
   TableEntry oldest() {
     return contacts.getFirst();
   }
 
-  /** Adds a replacement candidate. If its subnet already has enough, it replaces one of these. */
+  /// Adds a replacement candidate. If its subnet already has enough, it replaces one of these.
   void addSpare(TableEntry spare) {
     spares.removeIf(known -> known.peer.equals(spare.peer));
     if (count(spares, spare.subnet) >= perNeighbourhood) {

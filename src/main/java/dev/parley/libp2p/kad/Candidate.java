@@ -7,33 +7,28 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A candidate peer in a Kademlia lookup. */
+/// A candidate peer in a Kademlia lookup.
 final class Candidate {
 
-  /**
-   * The maximum number of queries to one candidate. Retries use addresses from other sources, so
-   * that false ones cannot hide a peer.
-   */
+  /// The maximum number of queries to one candidate. Retries use addresses from other sources, so
+  /// that false ones cannot hide a peer.
   private static final int MAX_ATTEMPTS = 3;
 
-  /** The maximum number of tracked peers that have reported this candidate. */
+  /// The maximum number of tracked peers that have reported this candidate.
   private static final int MAX_REPORTERS = 4;
 
-  /**
-   * A source is distrusted once this many peers that it reported have failed, and none has
-   * responded.
-   */
+  /// A source is distrusted once this many peers that it reported have failed, and none has
+  /// responded.
   private static final int MIN_FAILED_REPORTS = 4;
 
   final PeerId peer;
   final KademliaKey key;
 
-  /** The disjoint path: the initial peer through which this one was found. */
+  /// The disjoint path: the initial peer through which this one was found.
   final int path;
 
-  /**
-   * Whether the candidate comes from this node's own routing table, and so needs no trusted source.
-   */
+  /// Whether the candidate comes from this node's own routing table, and so needs no trusted
+  /// source.
   private final boolean known;
 
   State state = State.HEARD_OF;
@@ -87,10 +82,8 @@ final class Candidate {
     sources.forEach(source -> source.reportedAndFailed++);
   }
 
-  /**
-   * Records a peer that has reported this candidate. A failed candidate is retried at any new
-   * addresses.
-   */
+  /// Records a peer that has reported this candidate. A failed candidate is retried at any new
+  /// addresses.
   void addSource(PeerAddresses reported, Candidate source) {
     if (sources.contains(source)) {
       return;
@@ -117,7 +110,7 @@ final class Candidate {
     return List.copyOf(all);
   }
 
-  /** Whether all sources of this peer are distrusted. */
+  /// Whether all sources of this peer are distrusted.
   boolean hasOnlyDistrustedSources() {
     for (Candidate source : sources) {
       if (!source.reportsBadPeers()) {

@@ -5,7 +5,7 @@ import dev.parley.libp2p.keys.PeerId;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Protects the connections to the k closest contacts from being closed. */
+/// Protects the connections to the k closest contacts from being closed.
 final class ClosestPeers {
 
   private static final String TAG = "kad";
@@ -19,7 +19,7 @@ final class ClosestPeers {
     this.k = k;
   }
 
-  /** Recomputes the protected peers after a routing table change. */
+  /// Recomputes the protected peers after a routing table change.
   void update(RoutingTable table, KademliaKey self) {
     Set<PeerId> nearest = new LinkedHashSet<>();
     table.closest(self, k, contact -> !contact.isSuspect()).forEach(c -> nearest.add(c.peer));

@@ -4,17 +4,15 @@ import dev.parley.libp2p.address.IpNetwork;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Limits on the peers of one subnet in the routing table, against Sybil attacks: peer ids are free,
- * IP addresses are not.
- *
- * @param ip4Prefix the prefix length of an IPv4 subnet, usually 24 or 16
- * @param ip6Prefix the prefix length of an IPv6 subnet, usually 48 to 64
- * @param perBucket the most peers of a subnet in one bucket
- * @param perTable the most peers of a subnet in the whole table
- * @param perLookup the most peers of a subnet that a lookup asks and returns
- * @param exempt ranges such as {@code 10.0.0.0/8} without limits
- */
+/// Limits on the peers of one subnet in the routing table, against Sybil attacks: peer ids are
+/// free, IP addresses are not.
+///
+/// @param ip4Prefix the prefix length of an IPv4 subnet, usually 24 or 16
+/// @param ip6Prefix the prefix length of an IPv6 subnet, usually 48 to 64
+/// @param perBucket the most peers of a subnet in one bucket
+/// @param perTable the most peers of a subnet in the whole table
+/// @param perLookup the most peers of a subnet that a lookup asks and returns
+/// @param exempt ranges such as `10.0.0.0/8` without limits
 public record IpLimits(
     int ip4Prefix,
     int ip6Prefix,
@@ -23,10 +21,8 @@ public record IpLimits(
     int perLookup,
     List<IpNetwork> exempt) {
 
-  /**
-   * The loopback, private and link-local networks, which are exempt because a remote attacker has
-   * no address there.
-   */
+  /// The loopback, private and link-local networks, which are exempt because a remote attacker has
+  /// no address there.
   private static final List<IpNetwork> LOCAL =
       networks(
           "127.0.0.0/8",
@@ -38,10 +34,8 @@ public record IpLimits(
           "fc00::/7",
           "fe80::/10");
 
-  /**
-   * The default subnet limits: two of a bucket's twenty peers, and ten in the table, which keeps
-   * any one subnet a small minority.
-   */
+  /// The default subnet limits: two of a bucket's twenty peers, and ten in the table, which keeps
+  /// any one subnet a small minority.
   public static final IpLimits DEFAULT = new IpLimits(24, 48, 2, 10, 5, LOCAL);
 
   public IpLimits {

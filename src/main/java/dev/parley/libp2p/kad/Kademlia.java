@@ -12,16 +12,14 @@ import dev.parley.libp2p.keys.PeerId;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** A Kademlia DHT node on a libp2p host. Confined to the host's event loop. */
+/// A Kademlia DHT node on a libp2p host. Confined to the host's event loop.
 public final class Kademlia {
 
-  /**
-   * The Kademlia stream limits. js-libp2p sends up to ten concurrent requests, each on its own
-   * stream.
-   */
+  /// The Kademlia stream limits. js-libp2p sends up to ten concurrent requests, each on its own
+  /// stream.
   private static final StreamLimits STREAMS = new StreamLimits(32, 64);
 
-  /** The specification's k: the size of a bucket, of a response and of a lookup's result. */
+  /// The specification's k: the size of a bucket, of a response and of a lookup's result.
   static final int K = 20;
 
   private final Host host;
@@ -68,37 +66,31 @@ public final class Kademlia {
     return kademlia;
   }
 
-  /**
-   * Finds the k peers closest to a key, the closest first. Only peers that responded are returned.
-   * Other implementations expect a peer id (a multihash) as the key.
-   */
+  /// Finds the k peers closest to a key, the closest first. Only peers that responded are returned.
+  /// Other implementations expect a peer id (a multihash) as the key.
   public Future<List<PeerAddresses>> closest(byte[] key) {
     return lookups.closest(key.clone());
   }
 
-  /** Finds the k peers closest to a peer, including the peer itself if it responds. */
+  /// Finds the k peers closest to a peer, including the peer itself if it responds.
   public Future<List<PeerAddresses>> closest(PeerId peer) {
     return lookups.closest(peer.bytes());
   }
 
-  /**
-   * Finds a peer and connects to it. If that fails, the result has the addresses that others
-   * reported; it fails with {@link Reason#UNREACHABLE} if there are none.
-   */
+  /// Finds a peer and connects to it. If that fails, the result has the addresses that others
+  /// reported; it fails with [Reason#UNREACHABLE] if there are none.
   public Future<PeerAddresses> find(PeerId peer) {
     return lookups.find(peer);
   }
 
-  /**
-   * Joins the network through bootstrap peers, and retries until one responds.
-   *
-   * @return completes when this node has found its closest peers
-   */
+  /// Joins the network through bootstrap peers, and retries until one responds.
+  ///
+  /// @return completes when this node has found its closest peers
   public Future<Void> bootstrap(List<Multiaddr> seeds) {
     return maintenance.bootstrap(seeds);
   }
 
-  /** Refreshes the table: looks up this node's own id and old buckets. */
+  /// Refreshes the table: looks up this node's own id and old buckets.
   public Future<Void> refresh() {
     return maintenance.refresh();
   }
@@ -107,7 +99,7 @@ public final class Kademlia {
     return table.size();
   }
 
-  /** The peers in the table whose last query succeeded, the closest first. */
+  /// The peers in the table whose last query succeeded, the closest first.
   public List<PeerAddresses> peers() {
     return table.closest(self, Integer.MAX_VALUE, contact -> !contact.isSuspect()).stream()
         .map(contact -> new PeerAddresses(contact.peer, contact.addresses()))
@@ -118,7 +110,7 @@ public final class Kademlia {
     return mode;
   }
 
-  /** Switches between server mode, which serves queries, and client mode. */
+  /// Switches between server mode, which serves queries, and client mode.
   public void mode(KademliaMode mode) {
     if (this.mode == mode || closed) {
       return;
@@ -135,7 +127,7 @@ public final class Kademlia {
     return counters.snapshot();
   }
 
-  /** Stops the node; running lookups fail. */
+  /// Stops the node; running lookups fail.
   public void close() {
     mode(KademliaMode.CLIENT);
     closed = true;
@@ -146,7 +138,7 @@ public final class Kademlia {
     closestPeers.release();
   }
 
-  /** Sends a query to a peer, and updates the table by the result. */
+  /// Sends a query to a peer, and updates the table by the result.
   private Future<PeerQuery.Answer> ask(PeerAddresses peer, byte[] name) {
     TableEntry contact = table.get(peer.peer());
     Multiaddr reachedAt = contact == null || contact.isSuspect() ? null : contact.reachedAt();

@@ -23,19 +23,17 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests to other peers, each on its own stream. */
+/// Sends requests to other peers, each on its own stream.
 final class KademliaClient {
 
-  /**
-   * The time to live of addresses reported by third parties: enough for a dial, after which the
-   * peer reports its own.
-   */
+  /// The time to live of addresses reported by third parties: enough for a dial, after which the
+  /// peer reports its own.
   private static final long UNVERIFIED_TTL_MILLIS = 120_000;
 
-  /** How long a peer may keep the stream open after its response. */
+  /// How long a peer may keep the stream open after its response.
   private static final long LINGER_MILLIS = 5_000;
 
-  /** The timeout of one query, including the dial. */
+  /// The timeout of one query, including the dial.
   static final long QUERY_TIMEOUT_MILLIS = 10_000;
 
   private final Host host;
@@ -54,11 +52,9 @@ final class KademliaClient {
     this.counters = counters;
   }
 
-  /**
-   * Sends a FIND_NODE request.
-   *
-   * @param reachedAt the address at which this node reached the peer before
-   */
+  /// Sends a FIND_NODE request.
+  ///
+  /// @param reachedAt the address at which this node reached the peer before
   Future<Answer> ask(PeerAddresses peer, @Nullable Multiaddr reachedAt, byte[] name) {
     if (closed) {
       return Future.failedFuture(new Libp2pException(Reason.CLOSED, "Kademlia is closed"));
@@ -76,10 +72,8 @@ final class KademliaClient {
     return request.answer.future();
   }
 
-  /**
-   * Dials the address that worked before first, without backoff: otherwise an attacker could hide a
-   * peer by making other dials to its address fail.
-   */
+  /// Dials the address that worked before first, without backoff: otherwise an attacker could hide
+  /// a peer by making other dials to its address fail.
   private Future<Connection> connect(PeerId peer, @Nullable Multiaddr reachedAt) {
     return reachedAt == null
         ? host.connect(peer)

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.kad;
 
-/** The counters behind {@link KademliaStats}. */
+/// The counters behind [KademliaStats].
 final class KademliaCounters {
 
   long lookups;

@@ -5,10 +5,10 @@ import dev.parley.libp2p.keys.PeerId;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 
-/** A key: the SHA-256 of a peer id or name. The distance of two keys is their XOR. */
+/// A key: the SHA-256 of a peer id or name. The distance of two keys is their XOR.
 final class KademliaKey {
 
-  /** The length of a key, and so the number of buckets. */
+  /// The length of a key, and so the number of buckets.
   static final int BITS = 256;
 
   private final long first;
@@ -31,7 +31,7 @@ final class KademliaKey {
     return of(peer.bytes());
   }
 
-  /** The number of leading bits that two keys have in common. */
+  /// The number of leading bits that two keys have in common.
   int sharedPrefix(KademliaKey other) {
     if (first != other.first) {
       return Long.numberOfLeadingZeros(first ^ other.first);
@@ -45,7 +45,7 @@ final class KademliaKey {
     return 192 + Long.numberOfLeadingZeros(fourth ^ other.fourth);
   }
 
-  /** Compares two keys by their distance to this one; negative if the left one is closer. */
+  /// Compares two keys by their distance to this one; negative if the left one is closer.
   int compareDistances(KademliaKey left, KademliaKey right) {
     if (left.first != right.first) {
       return Long.compareUnsigned(first ^ left.first, first ^ right.first);

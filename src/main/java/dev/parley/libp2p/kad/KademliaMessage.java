@@ -9,34 +9,26 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request or response (kad-dht, section "RPC messages"). Records and providers are ignored, since
- * this node stores none.
- */
+/// A request or response (kad-dht, section "RPC messages"). Records and providers are ignored,
+/// since this node stores none.
 record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
 
-  /**
-   * The maximum size of a sent message: the smallest limit of other implementations, that of
-   * rust-libp2p.
-   */
+  /// The maximum size of a sent message: the smallest limit of other implementations, that of
+  /// rust-libp2p.
   static final int MAX_WRITTEN = 16 << 10;
 
-  /** The longest response that is read: k peers with 200 addresses each, as go-libp2p may send. */
+  /// The longest response that is read: k peers with 200 addresses each, as go-libp2p may send.
   static final int MAX_READ = 256 << 10;
 
-  /** The maximum number of addresses per peer that are sent or read. */
+  /// The maximum number of addresses per peer that are sent or read.
   static final int MAX_ADDRESSES = 16;
 
-  /**
-   * The maximum number of peers read from a response: twice the usual k, since js-libp2p may list a
-   * peer twice.
-   */
+  /// The maximum number of peers read from a response: twice the usual k, since js-libp2p may list
+  /// a peer twice.
   static final int MAX_PEERS = 40;
 
-  /**
-   * The maximum key length. Peer ids have at most 42 bytes, but the keys of DHT records may be
-   * longer.
-   */
+  /// The maximum key length. Peer ids have at most 42 bytes, but the keys of DHT records may be
+  /// longer.
   private static final int MAX_KEY = 1_024;
 
   private static final int TYPE = 1;
@@ -47,7 +39,7 @@ record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
   private static final int PEER_CONNECTION = 3;
   private static final byte[] NO_KEY = {};
 
-  /** The Kademlia message types. The ordinal is the number on the wire. */
+  /// The Kademlia message types. The ordinal is the number on the wire.
   enum Type {
     PUT_VALUE,
     GET_VALUE,
@@ -66,7 +58,7 @@ record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
     }
   }
 
-  /** A peer in a response; {@code connected} tells whether the sender is connected to it. */
+  /// A peer in a response; `connected` tells whether the sender is connected to it.
   record Peer(PeerId id, List<Multiaddr> addresses, boolean connected) {}
 
   static KademliaMessage findNode(byte[] key) {
@@ -122,7 +114,7 @@ record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
     return new KademliaMessage(type, key, closer);
   }
 
-  /** Decodes a peer; null if its id is of an unknown kind, which is allowed. */
+  /// Decodes a peer; null if its id is of an unknown kind, which is allowed.
   private static @Nullable Peer decodePeer(ProtoReader in) {
     byte[] id = NO_KEY;
     List<Multiaddr> addresses = new ArrayList<>(2);
@@ -148,7 +140,7 @@ record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
     }
   }
 
-  /** Decodes and adds an address, unless it has an unknown protocol. */
+  /// Decodes and adds an address, unless it has an unknown protocol.
   private static void addKnown(byte[] encoded, List<Multiaddr> addresses) {
     try {
       Multiaddr address = Multiaddr.decode(encoded);

@@ -1,16 +1,14 @@
 package dev.parley.libp2p.kad;
 
-/**
- * Options of a Kademlia node. The defaults suit a network of up to a million nodes.
- *
- * @param protocol the protocol's id; networks with different ids are separate
- * @param mode whether this node serves queries
- * @param lookups limits of a lookup
- * @param requests the rate limit for requests of peers
- * @param ipLimits limits for peers of one subnet
- * @param refreshMillis how often unused buckets are refreshed
- * @param shareLocalAddresses whether private addresses are exchanged with public peers
- */
+/// Options of a Kademlia node. The defaults suit a network of up to a million nodes.
+///
+/// @param protocol the protocol's id; networks with different ids are separate
+/// @param mode whether this node serves queries
+/// @param lookups limits of a lookup
+/// @param requests the rate limit for requests of peers
+/// @param ipLimits limits for peers of one subnet
+/// @param refreshMillis how often unused buckets are refreshed
+/// @param shareLocalAddresses whether private addresses are exchanged with public peers
 public record KademliaOptions(
     String protocol,
     KademliaMode mode,

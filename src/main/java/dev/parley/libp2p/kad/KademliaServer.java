@@ -10,20 +10,18 @@ import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.MessageBudget;
 import io.vertx.core.buffer.Buffer;
 
-/** Serves Kademlia requests within a rate limit. A peer that exceeds it has its stream reset. */
+/// Serves Kademlia requests within a rate limit. A peer that exceeds it has its stream reset.
 final class KademliaServer {
 
   private static final int MAX_REQUEST = 16 << 10;
 
   private static final int MAX_STREAMS = 1_000;
 
-  /** The idle timeout of a Kademlia stream, as in js-libp2p. */
+  /// The idle timeout of a Kademlia stream, as in js-libp2p.
   private static final long IDLE_MILLIS = 10_000;
 
-  /**
-   * The number of peers that the rate limiter tracks, which exceeds the usual number of
-   * connections.
-   */
+  /// The number of peers that the rate limiter tracks, which exceeds the usual number of
+  /// connections.
   private static final int MAX_ACCOUNTS = 4_096;
 
   private final Loop loop;
@@ -32,10 +30,8 @@ final class KademliaServer {
   private final TokenBucket total;
   private final TokenBuckets<PeerId> accounts;
 
-  /**
-   * The memory budget for partially received requests. It is small, since honest requests are short
-   * and arrive whole.
-   */
+  /// The memory budget for partially received requests. It is small, since honest requests are
+  /// short and arrive whole.
   private final MessageBudget partialRequests = new MessageBudget(512 << 10);
 
   private int streams;
@@ -133,10 +129,8 @@ final class KademliaServer {
       }
     }
 
-    /**
-     * Enforces the stream's idle timeout, which also applies to a peer that does not read its
-     * responses.
-     */
+    /// Enforces the stream's idle timeout, which also applies to a peer that does not read its
+    /// responses.
     private void checkIdle() {
       long left = activeAt + IDLE_MILLIS - loop.now();
       if (left <= 0) {

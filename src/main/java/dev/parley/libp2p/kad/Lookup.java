@@ -10,20 +10,18 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An iterative lookup of the peers closest to a key (kad-dht, section "Peer routing"). It ends when
- * the k closest eligible peers have responded, at its deadline, or after a maximum number of
- * queries.
- */
+/// An iterative lookup of the peers closest to a key (kad-dht, section "Peer routing"). It ends
+/// when the k closest eligible peers have responded, at its deadline, or after a maximum number of
+/// queries.
 final class Lookup {
 
-  /** The delay after which a slow query is hedged with a query to another peer. */
+  /// The delay after which a slow query is hedged with a query to another peer.
   private static final long SLOW_MILLIS = 1_500;
 
-  /** The parallelism may grow to this multiple of α while peers are slow. */
+  /// The parallelism may grow to this multiple of α while peers are slow.
   private static final int MAX_PARALLELISM_FACTOR = 3;
 
-  /** The specification's α: the number of concurrent queries. */
+  /// The specification's α: the number of concurrent queries.
   static final int PARALLELISM = 3;
 
   private final Loop loop;
@@ -40,10 +38,8 @@ final class Lookup {
   private int slow;
   private boolean done;
 
-  /**
-   * @param name the peer id or name to look up
-   * @param isFound tells whether the lookup may end early; checked after every query
-   */
+  /// @param name the peer id or name to look up
+  /// @param isFound tells whether the lookup may end early; checked after every query
   Lookup(
       Loop loop,
       KademliaOptions options,
@@ -62,7 +58,7 @@ final class Lookup {
     this.deadline = loop.schedule(limits.totalMillis(), this::finish);
   }
 
-  /** Runs the lookup, seeded with contacts from this node's routing table. */
+  /// Runs the lookup, seeded with contacts from this node's routing table.
   Future<List<Candidate>> run(List<TableEntry> known) {
     int path = 0;
     for (TableEntry contact : known) {
@@ -85,7 +81,7 @@ final class Lookup {
     return shortlist.get(key);
   }
 
-  /** Ends the lookup with the current result. */
+  /// Ends the lookup with the current result.
   void finish() {
     if (!done) {
       done = true;

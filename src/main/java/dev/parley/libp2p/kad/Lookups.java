@@ -19,18 +19,16 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the lookups of a node; a limited number in parallel, the others wait in a queue. */
+/// Runs the lookups of a node; a limited number in parallel, the others wait in a queue.
 final class Lookups {
 
-  /**
-   * The maximum number of concurrent lookups. Each stores up to 280 peers with 16 addresses: about
-   * 100 KiB, or 2 MiB with hostile peers.
-   */
+  /// The maximum number of concurrent lookups. Each stores up to 280 peers with 16 addresses: about
+  /// 100 KiB, or 2 MiB with hostile peers.
   private static final int PARALLELISM = 8;
 
   private static final int MAX_WAITING = 256;
 
-  /** A lookup begins with this multiple of k contacts, since some may be offline. */
+  /// A lookup begins with this multiple of k contacts, since some may be offline.
   private static final int SPARE_BEGINNINGS = 2;
 
   private final Host host;
@@ -88,7 +86,7 @@ final class Lookups {
         : Future.succeededFuture(new PeerAddresses(peer, said));
   }
 
-  /** The addresses of a connected peer, the dialled one first. */
+  /// The addresses of a connected peer, the dialled one first.
   private PeerAddresses connected(PeerId peer, List<Multiaddr> said) {
     Connection connection = requireNonNull(host.connection(peer));
     Set<Multiaddr> addresses = new LinkedHashSet<>();
@@ -126,10 +124,8 @@ final class Lookups {
     }
   }
 
-  /**
-   * Returns a lookup's seed contacts: the closest ones, including failing ones only if there are
-   * few others.
-   */
+  /// Returns a lookup's seed contacts: the closest ones, including failing ones only if there are
+  /// few others.
   private List<TableEntry> beginning(KademliaKey target) {
     table.bucket(target, host.loop().now()).lookedUp(host.loop().now());
     int enough = SPARE_BEGINNINGS * Kademlia.K;

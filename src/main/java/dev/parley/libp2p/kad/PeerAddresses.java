@@ -4,7 +4,7 @@ import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.List;
 
-/** A peer with its reported addresses, without {@code /p2p/…}. */
+/// A peer with its reported addresses, without `/p2p/…`.
 public record PeerAddresses(PeerId peer, List<Multiaddr> addresses) {
 
   public PeerAddresses {

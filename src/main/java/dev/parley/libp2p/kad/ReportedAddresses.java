@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Filters the addresses that peers report, and those that are sent to them. */
+/// Filters the addresses that peers report, and those that are sent to them.
 final class ReportedAddresses {
 
   private final PeerId self;
@@ -22,7 +22,7 @@ final class ReportedAddresses {
     this.counters = counters;
   }
 
-  /** The peers in a response that can be queried: at most k, without duplicates. */
+  /// The peers in a response that can be queried: at most k, without duplicates.
   List<PeerAddresses> usable(List<KademliaMessage.Peer> reported, Multiaddr source) {
     Map<PeerId, PeerAddresses> usable = new LinkedHashMap<>();
     for (KademliaMessage.Peer peer : reported) {
@@ -38,7 +38,7 @@ final class ReportedAddresses {
     return List.copyOf(usable.values());
   }
 
-  /** The dialable addresses of a peer whose scope is plausible for the reporting peer. */
+  /// The dialable addresses of a peer whose scope is plausible for the reporting peer.
   List<Multiaddr> dialable(PeerId peer, Collection<Multiaddr> reported, Multiaddr source) {
     List<Multiaddr> addresses = new ArrayList<>();
     for (Multiaddr address : reported) {
@@ -54,7 +54,7 @@ final class ReportedAddresses {
     return addresses;
   }
 
-  /** The addresses of a peer that another peer can use. */
+  /// The addresses of a peer that another peer can use.
   List<Multiaddr> usableBy(Collection<Multiaddr> addresses, Multiaddr asker) {
     List<Multiaddr> reported = new ArrayList<>();
     for (Multiaddr address : addresses) {

@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the responses to Kademlia requests from the routing table. */
+/// Builds the responses to Kademlia requests from the routing table.
 final class Responder {
 
-  /** The maximum size of a response's type and length fields. */
+  /// The maximum size of a response's type and length fields.
   private static final int MESSAGE_OVERHEAD = 8;
 
   private static final int PEER_OVERHEAD = 4 + 2 + PeerId.MAX_LENGTH + 2;
 
-  /** The protobuf overhead of an address: its tag and length. */
+  /// The protobuf overhead of an address: its tag and length.
   private static final int ADDRESS_OVERHEAD = 3;
 
   private final Host host;
@@ -34,10 +34,8 @@ final class Responder {
         (KademliaMessage.MAX_WRITTEN - MESSAGE_OVERHEAD) / Kademlia.K - PEER_OVERHEAD;
   }
 
-  /**
-   * Responds with closer peers, also to requests for values and providers, which this node does not
-   * store.
-   */
+  /// Responds with closer peers, also to requests for values and providers, which this node does
+  /// not store.
   KademliaMessage answer(KademliaMessage request, Connection asker) {
     List<KademliaMessage.Peer> closer =
         switch (request.type()) {
@@ -65,7 +63,7 @@ final class Responder {
     return answer.subList(0, Math.min(answer.size(), Kademlia.K));
   }
 
-  /** Adds the requested peer itself, if this node knows it. */
+  /// Adds the requested peer itself, if this node knows it.
   private void addWantedPeer(
       @Nullable PeerId wanted, Connection asker, List<KademliaMessage.Peer> answer) {
     if (wanted == null || wanted.equals(asker.remotePeer())) {

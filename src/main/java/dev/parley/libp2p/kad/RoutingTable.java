@@ -13,13 +13,11 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The Kademlia routing table: many contacts close to this node, few far away. Only peers that have
- * responded to a query are added.
- *
- * <p>There are 256 buckets of k contacts; a network of n nodes fills about log2(n/k) of them. So a
- * million nodes give about 320 contacts; the maximum is 5120.
- */
+/// The Kademlia routing table: many contacts close to this node, few far away. Only peers that have
+/// responded to a query are added.
+///
+/// There are 256 buckets of k contacts; a network of n nodes fills about log2(n/k) of them. So a
+/// million nodes give about 320 contacts; the maximum is 5120.
 final class RoutingTable {
 
   private final KademliaKey self;
@@ -29,17 +27,17 @@ final class RoutingTable {
   private final Map<PeerId, TableEntry> contacts = new LinkedHashMap<>();
   private final Map<IpNetwork, Integer> perSubnet = new LinkedHashMap<>();
 
-  /** Whether the routing table has room for a peer. */
+  /// Whether the routing table has room for a peer.
   enum Place {
-    /** The peer is already in the routing table. */
+    /// The peer is already in the routing table.
     TAKEN,
-    /** The peer's bucket has a free slot, or a failing contact to replace. */
+    /// The peer's bucket has a free slot, or a failing contact to replace.
     FREE,
-    /** The peer's bucket is full. */
+    /// The peer's bucket is full.
     FULL,
-    /** The peer's subnet has reached its limit. */
+    /// The peer's subnet has reached its limit.
     CROWDED,
-    /** The peer is this node itself. */
+    /// The peer is this node itself.
     NONE
   }
 
@@ -61,7 +59,7 @@ final class RoutingTable {
     return contacts.get(peer);
   }
 
-  /** The bucket of a key; it is created if necessary. */
+  /// The bucket of a key; it is created if necessary.
   Bucket bucket(KademliaKey key, long now) {
     int index = Math.min(self.sharedPrefix(key), KademliaKey.BITS - 1);
     if (buckets[index] == null) {
@@ -70,7 +68,7 @@ final class RoutingTable {
     return buckets[index];
   }
 
-  /** The bucket with a number of common leading bits; null if it was never used. */
+  /// The bucket with a number of common leading bits; null if it was never used.
   @Nullable Bucket bucketAt(int sharedPrefix) {
     return buckets[sharedPrefix];
   }
@@ -94,7 +92,7 @@ final class RoutingTable {
         && (bucket.isCrowded(subnet) || perSubnet.getOrDefault(subnet, 0) >= limits.perTable());
   }
 
-  /** Adds a contact if there is room; a failing contact may be replaced. */
+  /// Adds a contact if there is room; a failing contact may be replaced.
   boolean add(TableEntry contact, long now) {
     if (placeFor(contact.peer, contact.key, contact.subnet, now) != Place.FREE) {
       return false;
@@ -127,7 +125,7 @@ final class RoutingTable {
     }
   }
 
-  /** The contacts closest to a key that match a predicate, the closest first. */
+  /// The contacts closest to a key that match a predicate, the closest first.
   List<TableEntry> closest(KademliaKey key, int count, Predicate<TableEntry> passes) {
     List<TableEntry> found = new ArrayList<>();
     int home = Math.min(self.sharedPrefix(key), KademliaKey.BITS - 1);

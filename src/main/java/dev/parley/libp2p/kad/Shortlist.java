@@ -11,14 +11,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The candidates of a lookup, closest first. Its front is the k closest eligible ones, which
- * excludes failed candidates, those from distrusted sources only, and those beyond the subnet
- * limit.
- */
+/// The candidates of a lookup, closest first. Its front is the k closest eligible ones, which
+/// excludes failed candidates, those from distrusted sources only, and those beyond the subnet
+/// limit.
 final class Shortlist {
 
-  /** At most this multiple of k candidates wait for a query. */
+  /// At most this multiple of k candidates wait for a query.
   private static final int DEPTH = 8;
 
   private final int k;
@@ -39,7 +37,7 @@ final class Shortlist {
     return candidates.get(key);
   }
 
-  /** Adds a candidate; if the list is full, the farthest one is removed. */
+  /// Adds a candidate; if the list is full, the farthest one is removed.
   void add(Candidate candidate) {
     candidates.put(candidate.key, candidate);
     if (countWaiting() > DEPTH * k) {
@@ -64,7 +62,7 @@ final class Shortlist {
     }
   }
 
-  /** The next candidate to query: the closest one on the path with the fewest running queries. */
+  /// The next candidate to query: the closest one on the path with the fewest running queries.
   @Nullable Candidate next() {
     List<Candidate> front = front();
     Candidate next = null;
@@ -89,7 +87,7 @@ final class Shortlist {
     return asked;
   }
 
-  /** Whether the k closest eligible candidates have all responded. */
+  /// Whether the k closest eligible candidates have all responded.
   boolean isComplete() {
     for (Candidate candidate : front()) {
       if (candidate.state != State.ANSWERED) {
@@ -99,7 +97,7 @@ final class Shortlist {
     return true;
   }
 
-  /** The closest candidates that responded. */
+  /// The closest candidates that responded.
   List<Candidate> answered() {
     return front(candidate -> candidate.state == State.ANSWERED);
   }

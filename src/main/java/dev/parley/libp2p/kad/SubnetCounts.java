@@ -5,10 +5,10 @@ import dev.parley.libp2p.address.Multiaddr;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Maps addresses to the subnets that {@link IpLimits} counts. */
+/// Maps addresses to the subnets that [IpLimits] counts.
 final class SubnetCounts {
 
-  /** The prefix length of IPv4-mapped IPv6 addresses. */
+  /// The prefix length of IPv4-mapped IPv6 addresses.
   private static final int IP4_OFFSET = 96;
 
   private final IpLimits limits;
@@ -17,7 +17,7 @@ final class SubnetCounts {
     this.limits = limits;
   }
 
-  /** The subnet of an address; null if it has no limit. */
+  /// The subnet of an address; null if it has no limit.
   @Nullable IpNetwork of(Multiaddr address) {
     IpNetwork ip = IpNetwork.of(address);
     if (ip == null || isExempt(ip)) {
@@ -36,7 +36,7 @@ final class SubnetCounts {
     return false;
   }
 
-  /** The subnet of the first address that has one. */
+  /// The subnet of the first address that has one.
   @Nullable IpNetwork of(List<Multiaddr> addresses) {
     for (Multiaddr address : addresses) {
       IpNetwork subnet = of(address);

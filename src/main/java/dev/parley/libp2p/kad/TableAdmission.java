@@ -13,21 +13,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Decides which peers enter the routing table: only connected servers that have responded to a
- * query, and never on a third party's report.
- */
+/// Decides which peers enter the routing table: only connected servers that have responded to a
+/// query, and never on a third party's report.
 final class TableAdmission {
 
-  /** The maximum number of peers queued for a liveness check. */
+  /// The maximum number of peers queued for a liveness check.
   private static final int MAX_WAITING = 64;
 
   private static final int PARALLELISM = 4;
 
-  /** The maximum number of tracked peers that responded before identify had finished. */
+  /// The maximum number of tracked peers that responded before identify had finished.
   private static final int MAX_UNIDENTIFIED = 256;
 
-  /** How long after its last response a contact needs no liveness check. */
+  /// How long after its last response a contact needs no liveness check.
   static final long FRESH_MILLIS = 60_000;
 
   private final Host host;
@@ -62,7 +60,7 @@ final class TableAdmission {
     this.changed = changed;
   }
 
-  /** Reconsiders a peer for the routing table when identify reports its protocols. */
+  /// Reconsiders a peer for the routing table when identify reports its protocols.
   void identified(Connection connection, PeerInfo info) {
     PeerId peer = connection.remotePeer();
     if (!info.protocols().contains(options.protocol())) {
@@ -90,7 +88,7 @@ final class TableAdmission {
     }
   }
 
-  /** Refreshes or adds the routing table entry of a peer that has responded to a query. */
+  /// Refreshes or adds the routing table entry of a peer that has responded to a query.
   void answered(PeerId peer) {
     Connection connection = host.connection(peer);
     PeerInfo info = connection == null ? null : connection.info();
@@ -151,7 +149,7 @@ final class TableAdmission {
     }
   }
 
-  /** Updates the routing table after a failed query to a peer. */
+  /// Updates the routing table after a failed query to a peer.
   void failed(PeerId peer) {
     TableEntry contact = table.get(peer);
     Bucket bucket = bucketOf(peer);
@@ -177,7 +175,7 @@ final class TableAdmission {
     }
   }
 
-  /** Probes the newest replacement candidate, which replaces a failing contact if it responds. */
+  /// Probes the newest replacement candidate, which replaces a failing contact if it responds.
   private void checkLastSpare(Bucket bucket) {
     List<TableEntry> spares = bucket.spares();
     if (!spares.isEmpty()) {
@@ -186,10 +184,8 @@ final class TableAdmission {
     }
   }
 
-  /**
-   * Handles a newcomer to a full bucket, by probing whether its least recently seen contact is
-   * alive.
-   */
+  /// Handles a newcomer to a full bucket, by probing whether its least recently seen contact is
+  /// alive.
   private void waitForPlace(TableEntry newcomer) {
     Bucket bucket = table.bucket(newcomer.key, now());
     bucket.addSpare(newcomer);
@@ -199,7 +195,7 @@ final class TableAdmission {
     }
   }
 
-  /** Probes a peer's liveness with a query for this node's own id. */
+  /// Probes a peer's liveness with a query for this node's own id.
   void check(PeerId peer, List<Multiaddr> addresses) {
     if (queued.contains(peer) || waiting.size() >= MAX_WAITING) {
       return;
@@ -239,7 +235,7 @@ final class TableAdmission {
     }
   }
 
-  /** The addresses that a peer reported, the proven (dialled) one first. */
+  /// The addresses that a peer reported, the proven (dialled) one first.
   private List<Multiaddr> addresses(Connection connection, PeerInfo info) {
     PeerId peer = connection.remotePeer();
     List<Multiaddr> all = new ArrayList<>();

@@ -6,19 +6,19 @@ import dev.parley.libp2p.keys.PeerId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A peer in the routing table, or a candidate for it. */
+/// A peer in the routing table, or a candidate for it.
 final class TableEntry {
 
   final PeerId peer;
   final KademliaKey key;
 
-  /** The subnet of the peer's connection; null if it is exempt from the limits. */
+  /// The subnet of the peer's connection; null if it is exempt from the limits.
   final @Nullable IpNetwork subnet;
 
-  /** The addresses that the peer itself reported. */
+  /// The addresses that the peer itself reported.
   private List<Multiaddr> addresses;
 
-  /** The address at which this node has dialled the peer successfully. */
+  /// The address at which this node has dialled the peer successfully.
   private @Nullable Multiaddr reachedAt;
 
   private long seenAt;
@@ -48,17 +48,17 @@ final class TableEntry {
     reachedAt = address;
   }
 
-  /** Returns when the peer last responded. */
+  /// Returns when the peer last responded.
   long seenAt() {
     return seenAt;
   }
 
-  /** Whether the last query to the peer failed. */
+  /// Whether the last query to the peer failed.
   boolean isSuspect() {
     return suspectSince >= 0;
   }
 
-  /** Returns when queries to the peer began to fail. */
+  /// Returns when queries to the peer began to fail.
   long suspectSince() {
     return suspectSince;
   }

@@ -12,22 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Fills the table and keeps it fresh: kad-dht, section "Bootstrap process". */
+/// Fills the table and keeps it fresh: kad-dht, section "Bootstrap process".
 final class TableMaintenance {
 
-  /** The debounce delay: peers that arrive within it trigger only one lookup. */
+  /// The debounce delay: peers that arrive within it trigger only one lookup.
   private static final long SETTLE_MILLIS = 200;
 
-  /**
-   * How many buckets are refreshed by looking up a random id, which for bucket <i>i</i> takes about
-   * 2^i tries to find. The lookup of this node's own id fills the others.
-   */
+  /// How many buckets are refreshed by looking up a random id, which for bucket *i* takes about 2^i
+  /// tries to find. The lookup of this node's own id fills the others.
   private static final int DEEPEST_BY_CHANCE = 10;
 
-  /**
-   * The number of refreshes for which a failing contact is retained, so that a network partition
-   * can heal.
-   */
+  /// The number of refreshes for which a failing contact is retained, so that a network partition
+  /// can heal.
   private static final int MAX_SUSPECT_REFRESHES = 12;
 
   private static final int NAME_LENGTH = 34;
@@ -92,7 +88,7 @@ final class TableMaintenance {
     return entered.future();
   }
 
-  /** Called when a contact was added or removed, or has failed. */
+  /// Called when a contact was added or removed, or has failed.
   void tableChanged() {
     if (closed) {
       return;
@@ -156,10 +152,8 @@ final class TableMaintenance {
     }
   }
 
-  /**
-   * Checks contacts that haven't responded since the last refresh, and removes those that fail for
-   * too long.
-   */
+  /// Checks contacts that haven't responded since the last refresh, and removes those that fail for
+  /// too long.
   private void checkContacts() {
     long now = host.loop().now();
     for (TableEntry contact : new ArrayList<>(table.contacts())) {
@@ -184,22 +178,20 @@ final class TableMaintenance {
         : lookUp(nameIn(index)).compose(_ -> refreshBuckets(index + 1));
   }
 
-  /**
-   * Returns how many buckets to refresh: those up to and including the bucket of the k-th closest
-   * contact, which Sybil nodes around this node may have filled.
-   */
+  /// Returns how many buckets to refresh: those up to and including the bucket of the k-th closest
+  /// contact, which Sybil nodes around this node may have filled.
   private int bucketsToRefresh() {
     List<TableEntry> nearest = table.closest(self, Kademlia.K, contact -> !contact.isSuspect());
     boolean isSmall = nearest.size() < Kademlia.K;
     return isSmall ? 1 : 1 + self.sharedPrefix(nearest.getLast().key);
   }
 
-  /** Runs a lookup whose only purpose is to populate the routing table. */
+  /// Runs a lookup whose only purpose is to populate the routing table.
   private Future<List<PeerAddresses>> lookUp(byte[] name) {
     return lookups.closest(name).otherwise(List.of());
   }
 
-  /** A random id whose key falls into a bucket. */
+  /// A random id whose key falls into a bucket.
   private byte[] nameIn(int index) {
     byte[] name = new byte[NAME_LENGTH];
     do {

@@ -4,7 +4,7 @@ import dev.parley.base.Base58;
 import dev.parley.base.MalformedException;
 import java.util.Arrays;
 
-/** Reads the newer text form of peer ids: a CID of version 1 in base32 or base58btc. */
+/// Reads the newer text form of peer ids: a CID of version 1 in base32 or base58btc.
 final class Cid {
 
   private static final String BASE32 = "abcdefghijklmnopqrstuvwxyz234567";
@@ -15,7 +15,7 @@ final class Cid {
 
   private Cid() {}
 
-  /** Extracts a CID's multihash. The caller must bound the text's length. */
+  /// Extracts a CID's multihash. The caller must bound the text's length.
   static byte[] multihash(String text) {
     byte[] cid = bytes(text);
     if (cid.length < 2 || cid[0] != VERSION || cid[1] != LIBP2P_KEY) {

@@ -4,7 +4,7 @@ import dev.parley.base.Digests;
 import dev.parley.base.MalformedException;
 import dev.parley.base.secp256k1.Secp256k1;
 
-/** ECDSA over secp256k1 and SHA-256, with signatures in DER: s must be low in each. */
+/// ECDSA over secp256k1 and SHA-256, with signatures in DER: s must be low in each.
 final class DerEcdsa {
 
   static final DerEcdsa FASTEST = new DerEcdsa(Secp256k1.load());

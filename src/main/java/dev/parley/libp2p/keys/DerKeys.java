@@ -8,19 +8,17 @@ import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.security.spec.X509EncodedKeySpec;
 
-/** Verifies RSA and ECDSA signatures with the JDK. Few peers have such keys. */
+/// Verifies RSA and ECDSA signatures with the JDK. Few peers have such keys.
 final class DerKeys {
 
   private static final int MIN_RSA_BITS = 2_048;
   private static final int MAX_RSA_BITS = 8_192;
 
-  /**
-   * The limit on an RSA public exponent, since a long one makes verification expensive. Real keys
-   * use 65537.
-   */
+  /// The limit on an RSA public exponent, since a long one makes verification expensive. Real keys
+  /// use 65537.
   private static final int MAX_RSA_EXPONENT_BITS = 32;
 
-  /** The minimum ECDSA field size, which admits P-256, P-384 and P-521. */
+  /// The minimum ECDSA field size, which admits P-256, P-384 and P-521.
   private static final int MIN_CURVE_BITS = 256;
 
   private DerKeys() {}

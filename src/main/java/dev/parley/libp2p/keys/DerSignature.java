@@ -7,14 +7,12 @@ import org.bouncycastle.crypto.signers.PlainDSAEncoding;
 import org.bouncycastle.crypto.signers.StandardDSAEncoding;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts ECDSA signatures between DER and the compact form (r and s, 32 bytes each). Only the
- * canonical form is accepted (shortest encoding, numbers in range, low s), so all peers accept the
- * same signatures.
- */
+/// Converts ECDSA signatures between DER and the compact form (r and s, 32 bytes each). Only the
+/// canonical form is accepted (shortest encoding, numbers in range, low s), so all peers accept the
+/// same signatures.
 final class DerSignature {
 
-  /** The order of the curve: r and s are below it. */
+  /// The order of the curve: r and s are below it.
   static final BigInteger ORDER =
       new BigInteger("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141", 16);
 
@@ -22,15 +20,13 @@ final class DerSignature {
 
   private static final int NUMBER_LENGTH = 32;
 
-  /**
-   * The maximum length of a DER signature, two integers of up to 33 bytes, which bounds the ASN.1
-   * parser's work.
-   */
+  /// The maximum length of a DER signature, two integers of up to 33 bytes, which bounds the ASN.1
+  /// parser's work.
   private static final int MAX_LENGTH = 2 + 2 * (2 + NUMBER_LENGTH + 1);
 
   private DerSignature() {}
 
-  /** Returns the compact form; null if the signature isn't canonical. */
+  /// Returns the compact form; null if the signature isn't canonical.
   static byte @Nullable [] read(byte[] der) {
     if (der.length > MAX_LENGTH) {
       return null;

@@ -3,10 +3,8 @@ package dev.parley.libp2p.keys;
 import static org.bouncycastle.math.ec.rfc8032.Ed25519.PUBLIC_KEY_SIZE;
 import static org.bouncycastle.math.ec.rfc8032.Ed25519.SIGNATURE_SIZE;
 
-/**
- * Ed25519 by BouncyCastle. It refuses low-order keys, with which one signature fits many messages.
- * BoringSSL accepts them; all peers must accept the same signatures.
- */
+/// Ed25519 by BouncyCastle. It refuses low-order keys, with which one signature fits many messages.
+/// BoringSSL accepts them; all peers must accept the same signatures.
 final class Ed25519 {
 
   private Ed25519() {}

@@ -6,13 +6,11 @@ import dev.parley.base.MalformedException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The id of a peer: the multihash of its public key. Ids of Ed25519 and secp256k1 keys contain the
- * key itself; for longer keys it is the SHA-256.
- */
+/// The id of a peer: the multihash of its public key. Ids of Ed25519 and secp256k1 keys contain the
+/// key itself; for longer keys it is the SHA-256.
 public final class PeerId implements Comparable<PeerId> {
 
-  /** The maximum length of a peer id. A SHA-256 id has 34 bytes, and a secp256k1 id 39. */
+  /// The maximum length of a peer id. A SHA-256 id has 34 bytes, and a secp256k1 id 39.
   public static final int MAX_LENGTH = 42;
 
   private static final byte IDENTITY = 0x00;
@@ -28,7 +26,7 @@ public final class PeerId implements Comparable<PeerId> {
     this.hash = Arrays.hashCode(value);
   }
 
-  /** Parses a peer id from its binary multihash. */
+  /// Parses a peer id from its binary multihash.
   public static PeerId of(byte[] multihash) {
     if (multihash.length < 2
         || multihash.length > MAX_LENGTH
@@ -59,7 +57,7 @@ public final class PeerId implements Comparable<PeerId> {
     return new PeerId(multihash);
   }
 
-  /** Reads either text form: base58btc, or a CID of version 1 in base32 or base58btc. */
+  /// Reads either text form: base58btc, or a CID of version 1 in base32 or base58btc.
   public static PeerId parse(String text) {
     if (text.length() > 2 * MAX_LENGTH) {
       throw new MalformedException("a peer id is shorter than that");
@@ -68,7 +66,7 @@ public final class PeerId implements Comparable<PeerId> {
     return of(bare ? Base58.decode(text, MAX_LENGTH) : Cid.multihash(text));
   }
 
-  /** Returns the public key inlined in the peer id; null if the id is a hash. */
+  /// Returns the public key inlined in the peer id; null if the id is a hash.
   public @Nullable PublicKey publicKey() {
     return value[0] == IDENTITY
         ? PublicKey.decode(Arrays.copyOfRange(value, 2, value.length))

@@ -2,12 +2,12 @@ package dev.parley.libp2p.keys;
 
 import dev.parley.base.MalformedException;
 
-/** Signatures as libp2p makes them, for each type of key. */
+/// Signatures as libp2p makes them, for each type of key.
 public final class PeerSignatures {
 
   private PeerSignatures() {}
 
-  /** Derives the public key from a secret of 32 bytes. */
+  /// Derives the public key from a secret of 32 bytes.
   public static byte[] publicKey(KeyType type, byte[] secret) {
     return switch (type) {
       case ED25519 -> Ed25519.publicKey(secret);
@@ -17,14 +17,14 @@ public final class PeerSignatures {
     };
   }
 
-  /** Signs a message. It takes the public key too, which Ed25519 would otherwise compute again. */
+  /// Signs a message. It takes the public key too, which Ed25519 would otherwise compute again.
   public static byte[] sign(KeyType type, byte[] secret, byte[] key, byte[] message) {
     return type == KeyType.ED25519
         ? Ed25519.sign(secret, key, message)
         : DerEcdsa.FASTEST.sign(secret, message);
   }
 
-  /** Verifies a signature; false also if it is malformed. */
+  /// Verifies a signature; false also if it is malformed.
   public static boolean verify(KeyType type, byte[] key, byte[] message, byte[] signature) {
     return switch (type) {
       case ED25519 -> Ed25519.verify(key, message, signature);

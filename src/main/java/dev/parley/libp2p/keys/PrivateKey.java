@@ -6,7 +6,7 @@ import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.Arrays;
 import java.util.Random;
 
-/** The private key of a host. */
+/// The private key of a host.
 public final class PrivateKey {
 
   private static final int TYPE = 1;
@@ -23,11 +23,9 @@ public final class PrivateKey {
     this.peerId = publicKey.peerId();
   }
 
-  /**
-   * Creates a key from 32 secret bytes.
-   *
-   * @throws MalformedException if they are not a private key of that type
-   */
+  /// Creates a key from 32 secret bytes.
+  ///
+  /// @throws MalformedException if they are not a private key of that type
   public static PrivateKey of(KeyType type, byte[] secret) {
     if (secret.length != SECRET_LENGTH) {
       throw new MalformedException("a private key has " + SECRET_LENGTH + " bytes");
@@ -47,7 +45,7 @@ public final class PrivateKey {
     }
   }
 
-  /** Decodes a private key from libp2p's protobuf encoding. */
+  /// Decodes a private key from libp2p's protobuf encoding.
   public static PrivateKey decode(byte[] encoded) {
     KeyType type = null;
     byte[] data = null;
@@ -77,7 +75,7 @@ public final class PrivateKey {
     return key;
   }
 
-  /** Returns the private key in libp2p's protobuf encoding. */
+  /// Returns the private key in libp2p's protobuf encoding.
   public byte[] encoded() {
     byte[] data = secret;
     if (type() == KeyType.ED25519) {
@@ -99,17 +97,17 @@ public final class PrivateKey {
     return peerId;
   }
 
-  /** A copy of the 32 secret bytes. */
+  /// A copy of the 32 secret bytes.
   public byte[] secret() {
     return secret.clone();
   }
 
-  /** Signs deterministically; a secp256k1 signature is DER with a low s. */
+  /// Signs deterministically; a secp256k1 signature is DER with a low s.
   public byte[] sign(byte[] message) {
     return PeerSignatures.sign(type(), secret, publicKey.data(), message);
   }
 
-  /** Shows only the peer id, so that the private key is never logged. */
+  /// Shows only the peer id, so that the private key is never logged.
   @Override
   public String toString() {
     return "PrivateKey[" + peerId + "]";

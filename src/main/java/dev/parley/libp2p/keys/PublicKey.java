@@ -5,7 +5,7 @@ import dev.parley.libp2p.wire.ProtoReader;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.Arrays;
 
-/** The public key of a peer. */
+/// The public key of a peer.
 public final class PublicKey {
 
   private static final int TYPE = 1;
@@ -19,7 +19,7 @@ public final class PublicKey {
     this.data = data;
   }
 
-  /** A key in its raw form: 32 bytes of Ed25519, a compressed point of secp256k1, or DER. */
+  /// A key in its raw form: 32 bytes of Ed25519, a compressed point of secp256k1, or DER.
   public static PublicKey of(KeyType type, byte[] data) {
     if (!type.isLength(data.length)) {
       throw new MalformedException(
@@ -31,7 +31,7 @@ public final class PublicKey {
     return new PublicKey(type, data.clone());
   }
 
-  /** Decodes a public key from libp2p's protobuf encoding. */
+  /// Decodes a public key from libp2p's protobuf encoding.
   public static PublicKey decode(byte[] encoded) {
     KeyType type = null;
     byte[] data = null;
@@ -49,7 +49,7 @@ public final class PublicKey {
     return of(type, data);
   }
 
-  /** Returns the public key in libp2p's protobuf encoding. */
+  /// Returns the public key in libp2p's protobuf encoding.
   public byte[] encoded() {
     return new ProtoWriter().number(TYPE, type.code()).bytes(DATA, data).toBytes();
   }
@@ -62,7 +62,7 @@ public final class PublicKey {
     return data.clone();
   }
 
-  /** Returns the raw key bytes, which the caller must not modify. */
+  /// Returns the raw key bytes, which the caller must not modify.
   byte[] data() {
     return data;
   }
@@ -71,7 +71,7 @@ public final class PublicKey {
     return PeerId.of(this);
   }
 
-  /** Whether the holder of the private key signed the message; false for malformed signatures. */
+  /// Whether the holder of the private key signed the message; false for malformed signatures.
   public boolean verify(byte[] message, byte[] signature) {
     return PeerSignatures.verify(type, data, message, signature);
   }

@@ -1,4 +1,4 @@
-/** Peer ids, the key types of libp2p with their signatures, and key files. */
+/// Peer ids, the key types of libp2p with their signatures, and key files.
 @NullMarked
 package dev.parley.libp2p.keys;
 

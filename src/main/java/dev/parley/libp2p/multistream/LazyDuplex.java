@@ -10,10 +10,8 @@ import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Optimistic protocol negotiation: the duplex is usable before the peer has confirmed its single
- * proposal. A rejection closes it.
- */
+/// Optimistic protocol negotiation: the duplex is usable before the peer has confirmed its single
+/// proposal. A rejection closes it.
 final class LazyDuplex implements ForwardingDuplex {
 
   private final Duplex duplex;
@@ -67,7 +65,7 @@ final class LazyDuplex implements ForwardingDuplex {
     }
   }
 
-  /** Ends the negotiation: the underlying duplex delivers the remaining bytes directly. */
+  /// Ends the negotiation: the underlying duplex delivers the remaining bytes directly.
   private void handOver() {
     if (paused) {
       duplex.pause();
@@ -95,9 +93,7 @@ final class LazyDuplex implements ForwardingDuplex {
     }
   }
 
-  /**
-   * Pauses reading, but only after the negotiation response, so that a rejection is still noticed.
-   */
+  /// Pauses reading, but only after the negotiation response, so that a rejection is still noticed.
   @Override
   public void pause() {
     paused = true;

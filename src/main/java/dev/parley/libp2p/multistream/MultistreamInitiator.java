@@ -3,7 +3,7 @@ package dev.parley.libp2p.multistream;
 import dev.parley.libp2p.Libp2pException.Reason;
 import java.util.List;
 
-/** The multistream-select initiator: proposes protocols in order until one is accepted. */
+/// The multistream-select initiator: proposes protocols in order until one is accepted.
 final class MultistreamInitiator implements Negotiation.Side {
 
   private final List<String> protocols;
@@ -17,7 +17,7 @@ final class MultistreamInitiator implements Negotiation.Side {
     this.protocols = List.copyOf(protocols);
   }
 
-  /** Sends the header together with the first proposal, which saves a round trip. */
+  /// Sends the header together with the first proposal, which saves a round trip.
   void begin(Negotiation negotiation) {
     negotiation.say(MultistreamMessage.HEADER);
     negotiation.say(protocols.getFirst());

@@ -7,21 +7,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes negotiation messages: a length and a line of text. */
+/// Reads and writes negotiation messages: a length and a line of text.
 final class MultistreamMessage {
 
   static final String HEADER = "/multistream/1.0.0";
   static final String NOT_AVAILABLE = "na";
   static final String LIST = "ls";
 
-  /** The maximum length of a multistream-select message, as in js-libp2p. */
+  /// The maximum length of a multistream-select message, as in js-libp2p.
   static final int MAX_LENGTH = 1024;
 
   private static final int MAX_LENGTH_BYTES = 2;
 
   private MultistreamMessage() {}
 
-  /** Reads a message without its line break; null, with nothing consumed, if it is incomplete. */
+  /// Reads a message without its line break; null, with nothing consumed, if it is incomplete.
   static @Nullable String tryRead(ByteBuf source) {
     int start = source.readerIndex();
     long length = Varint.tryRead(source, MAX_LENGTH_BYTES);
@@ -54,7 +54,7 @@ final class MultistreamMessage {
     target.writeBytes(line).writeByte('\n');
   }
 
-  /** Writes as many protocol ids as fit into one message. */
+  /// Writes as many protocol ids as fit into one message.
   static void writeList(ByteBuf target, List<String> protocols) {
     ByteBuf list = target.alloc().heapBuffer(MAX_LENGTH);
     for (String protocol : protocols) {

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The multistream-select responder: accepts the first proposal that it supports. */
+/// The multistream-select responder: accepts the first proposal that it supports.
 final class MultistreamResponder implements Negotiation.Side {
 
-  /** The maximum number of proposals before the negotiation fails. */
+  /// The maximum number of proposals before the negotiation fails.
   static final int MAX_PROPOSALS = 64;
 
   private final Predicate<String> speaks;

@@ -13,10 +13,8 @@ import io.vertx.core.Promise;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Exchanges messages until both sides agree or one fails. Bytes after the last message stay on the
- * duplex for the next reader.
- */
+/// Exchanges messages until both sides agree or one fails. Bytes after the last message stay on the
+/// duplex for the next reader.
 final class Negotiation {
 
   interface Side {
@@ -51,7 +49,7 @@ final class Negotiation {
     return agreement.future();
   }
 
-  /** Queues a message; all messages of one step are sent together. */
+  /// Queues a message; all messages of one step are sent together.
   void say(String message) {
     MultistreamMessage.write(words(), message);
   }

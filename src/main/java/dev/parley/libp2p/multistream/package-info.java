@@ -1,4 +1,4 @@
-/** Protocol negotiation for connections and streams: multistream-select 1.0. */
+/// Protocol negotiation for connections and streams: multistream-select 1.0.
 @NullMarked
 package dev.parley.libp2p.multistream;
 

@@ -25,27 +25,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adapts a Netty channel to a {@link RawConnection}. The channel runs on the host's event loop. */
+/// Adapts a Netty channel to a [RawConnection]. The channel runs on the host's event loop.
 abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawConnection {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChannelLink.class);
 
-  /**
-   * The limit on unread bytes. The upper layers need at most one Noise message (64 KiB and 2 bytes)
-   * at a time.
-   */
+  /// The limit on unread bytes. The upper layers need at most one Noise message (64 KiB and 2
+  /// bytes) at a time.
   private static final int MAX_UNREAD = 256 << 10;
 
-  /** How long a close waits until the last bytes are sent. */
+  /// How long a close waits until the last bytes are sent.
   private static final long LINGER_MILLIS = 3_000;
 
-  /** Unread bytes are copied if their buffer is more than this many times larger. */
+  /// Unread bytes are copied if their buffer is more than this many times larger.
   private static final int MAX_WASTE = 4;
 
-  /**
-   * The write buffer's backpressure watermarks. They are small, since no budget covers this buffer,
-   * and the kernel buffers more.
-   */
+  /// The write buffer's backpressure watermarks. They are small, since no budget covers this
+  /// buffer, and the kernel buffers more.
   static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(32 << 10, 64 << 10);
 
   private final Channel channel;
@@ -83,10 +79,10 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
     this.remoteAddress = remoteAddress;
   }
 
-  /** Writes bytes to the channel, without a flush. */
+  /// Writes bytes to the channel, without a flush.
   abstract void send(ByteBuf bytes);
 
-  /** Flushes pending writes, and half-closes the connection. */
+  /// Flushes pending writes, and half-closes the connection.
   abstract ChannelFuture sendEnd();
 
   @Override
@@ -196,7 +192,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
     last.addListener(_ -> cut());
   }
 
-  /** Closes the socket, by a TCP reset after a failure. */
+  /// Closes the socket, by a TCP reset after a failure.
   private void cut() {
     if (cause != null) {
       try {
@@ -208,7 +204,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
     channel.close();
   }
 
-  /** Closes the connection, and discards unsent bytes. */
+  /// Closes the connection, and discards unsent bytes.
   final void abort(Throwable cause) {
     if (!closing) {
       closing = true;
@@ -218,7 +214,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
     cut();
   }
 
-  /** Handles bytes from the peer, and takes ownership of their buffer. */
+  /// Handles bytes from the peer, and takes ownership of their buffer.
   final void received(ByteBuf arrived) {
     if (closing) {
       arrived.release();
@@ -228,7 +224,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
     context.dispatch(this::offer);
   }
 
-  /** Offers unread bytes to the reader, again if a new reader was set or reading was resumed. */
+  /// Offers unread bytes to the reader, again if a new reader was set or reading was resumed.
   private void offer() {
     if (offering) {
       offerAgain = true;
@@ -273,7 +269,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
     }
   }
 
-  /** Reads from the socket only while the reader takes bytes (backpressure). */
+  /// Reads from the socket only while the reader takes bytes (backpressure).
   private void resumeReading() {
     if (!closed) {
       channel.config().setAutoRead(!paused && reader != null);
@@ -294,7 +290,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
     }
   }
 
-  /** Handles the peer's half-close. */
+  /// Handles the peer's half-close.
   final void receivedEnd() {
     if (!inputEnded) {
       inputEnded = true;

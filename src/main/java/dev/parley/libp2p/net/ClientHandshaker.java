@@ -15,10 +15,8 @@ import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
 import io.netty.handler.codec.http.websocketx.WebSocketVersion;
 import java.net.URI;
 
-/**
- * Netty's WebSocket handshake, with errors that an operator can act on. It leaves the pipeline
- * alone, because {@link WebSocketLink} installs its own codec.
- */
+/// Netty's WebSocket handshake, with errors that an operator can act on. It leaves the pipeline
+/// alone, because [WebSocketLink] installs its own codec.
 final class ClientHandshaker extends WebSocketClientHandshaker13 {
 
   private final WebSocketAddress address;
@@ -39,7 +37,7 @@ final class ClientHandshaker extends WebSocketClientHandshaker13 {
     return request;
   }
 
-  /** Throws unless the server has accepted the WebSocket upgrade. */
+  /// Throws unless the server has accepted the WebSocket upgrade.
   void check(HttpResponse answer) {
     if (!answer.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS)) {
       String message =

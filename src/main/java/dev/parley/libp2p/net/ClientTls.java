@@ -9,7 +9,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
-/** Client-side TLS for WebSocket dials, with certificate and host name verification. */
+/// Client-side TLS for WebSocket dials, with certificate and host name verification.
 final class ClientTls {
 
   private ClientTls() {}

@@ -24,15 +24,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Converts between multiaddresses and socket addresses; DNS names are resolved by Vert.x. */
+/// Converts between multiaddresses and socket addresses; DNS names are resolved by Vert.x.
 final class SocketNames {
 
-  /** The maximum number of resolved addresses used per DNS name. */
+  /// The maximum number of resolved addresses used per DNS name.
   private static final int MAX_PER_NAME = 8;
 
   private SocketNames() {}
 
-  /** The socket addresses of a multiaddress, in the order in which to try them. */
+  /// The socket addresses of a multiaddress, in the order in which to try them.
   static Future<List<InetSocketAddress>> sockets(Multiaddr address, NettyContext context) {
     AddressProtocol kind = address.parts().getFirst().protocol();
     if (kind == AddressProtocol.IP4 || kind == AddressProtocol.IP6) {
@@ -79,7 +79,7 @@ final class SocketNames {
     }
   }
 
-  /** The multiaddress of a socket; an IPv4-mapped address becomes IPv4. */
+  /// The multiaddress of a socket; an IPv4-mapped address becomes IPv4.
   static Multiaddr address(InetSocketAddress socket) {
     byte[] ip = socket.getAddress().getAddress();
     if (!isMapped(ip)) {
@@ -98,10 +98,8 @@ final class SocketNames {
     return ip.length == 16 && Arrays.equals(ip, 0, 12, prefix, 0, 12);
   }
 
-  /**
-   * The addresses at which others can dial a listening socket: never the wildcard, and loopback
-   * only if there is nothing else.
-   */
+  /// The addresses at which others can dial a listening socket: never the wildcard, and loopback
+  /// only if there is nothing else.
   static List<Multiaddr> reachable(InetSocketAddress listening) {
     if (!listening.getAddress().isAnyLocalAddress()) {
       return List.of(address(listening));

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** The transports of a host on real sockets: it dials TCP and WebSocket, and listens on TCP. */
+/// The transports of a host on real sockets: it dials TCP and WebSocket, and listens on TCP.
 public final class SocketTransports implements Transport {
 
   private final VertxLoop loop;
@@ -23,17 +23,15 @@ public final class SocketTransports implements Transport {
   private final Map<String, String> environment;
   private final Callable<SSLContext> tls;
 
-  /** Uses the proxy of the process's environment, and the certificates that Java trusts. */
+  /// Uses the proxy of the process's environment, and the certificates that Java trusts.
   public SocketTransports(VertxLoop loop) {
     this(loop, System.getenv(), SSLContext::getDefault);
   }
 
-  /**
-   * Creates the transports.
-   *
-   * @param environment may hold {@code HTTPS_PROXY} and {@code NO_PROXY}
-   * @param tls says which certificates are trusted; it may block
-   */
+  /// Creates the transports.
+  ///
+  /// @param environment may hold `HTTPS_PROXY` and `NO_PROXY`
+  /// @param tls says which certificates are trusted; it may block
   public SocketTransports(
       VertxLoop loop, Map<String, String> environment, Callable<SSLContext> tls) {
     this.loop = loop;

@@ -10,7 +10,7 @@ import io.vertx.core.Promise;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** Dials the socket addresses of one multiaddress, one after the other, within one timeout. */
+/// Dials the socket addresses of one multiaddress, one after the other, within one timeout.
 final class TcpDial {
 
   private final Loop loop;
@@ -44,7 +44,7 @@ final class TcpDial {
     promise.tryFail(failure);
   }
 
-  /** Dials the next socket address, with its share of the remaining timeout. */
+  /// Dials the next socket address, with its share of the remaining timeout.
   private void tryNext() {
     if (promise.future().isComplete()) {
       return;

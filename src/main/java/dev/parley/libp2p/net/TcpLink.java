@@ -9,7 +9,7 @@ import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.DuplexChannel;
 import java.net.InetSocketAddress;
 
-/** A raw connection over TCP. */
+/// A raw connection over TCP.
 final class TcpLink extends ChannelLink {
 
   private final DuplexChannel channel;

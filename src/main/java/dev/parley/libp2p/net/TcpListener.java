@@ -10,10 +10,8 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A listening TCP socket. For a wildcard address, the interface addresses are refreshed
- * periodically, off the event loop.
- */
+/// A listening TCP socket. For a wildcard address, the interface addresses are refreshed
+/// periodically, off the event loop.
 final class TcpListener implements Transport.Listener {
 
   private static final long LOOK_AGAIN_NANOS = TimeUnit.MINUTES.toNanos(1);

@@ -34,12 +34,10 @@ import java.nio.channels.spi.SelectorProvider;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * The TCP transport, for IPv4 and IPv6, with the native transport of Vert.x if it is configured.
- */
+/// The TCP transport, for IPv4 and IPv6, with the native transport of Vert.x if it is configured.
 public final class TcpTransport implements Transport {
 
-  /** The kernel's queue of connections that were not accepted yet. */
+  /// The kernel's queue of connections that were not accepted yet.
   private static final int BACKLOG = 256;
 
   private final VertxLoop loop;
@@ -52,7 +50,7 @@ public final class TcpTransport implements Transport {
     this.sockets = context.transport();
   }
 
-  /** Removes IPv4 wildcard addresses that are covered by an IPv6 wildcard with the same port. */
+  /// Removes IPv4 wildcard addresses that are covered by an IPv6 wildcard with the same port.
   public static List<Multiaddr> withoutDoubles(List<Multiaddr> addresses) {
     return addresses.stream().filter(address -> !isCoveredByDualStack(address, addresses)).toList();
   }
@@ -76,7 +74,7 @@ public final class TcpTransport implements Transport {
     return open(address, timeoutMillis).map(this::link);
   }
 
-  /** Connects to the host and port of an address. The channel reads nothing yet. */
+  /// Connects to the host and port of an address. The channel reads nothing yet.
   Future<Channel> open(Multiaddr address, long timeoutMillis) {
     TcpDial dial = new TcpDial(loop, this::connect, timeoutMillis);
     SocketNames.sockets(address, context).onSuccess(dial::start).onFailure(dial::fail);
@@ -174,11 +172,9 @@ public final class TcpTransport implements Transport {
     return promise.future().compose(TcpListener::refreshAddresses).map(listener -> listener);
   }
 
-  /**
-   * Returns the factory of listening channels, IPv4-only for an IPv4 address. A dual-stack socket
-   * on 0.0.0.0 would also listen on IPv6, bypassing an IPv4 firewall. With kqueue and io_uring,
-   * sockets stay dual-stack.
-   */
+  /// Returns the factory of listening channels, IPv4-only for an IPv4 address. A dual-stack socket
+  /// on 0.0.0.0 would also listen on IPv6, bypassing an IPv4 firewall. With kqueue and io_uring,
+  /// sockets stay dual-stack.
   private ChannelFactory<? extends ServerChannel> serverChannels(InetSocketAddress socket) {
     if (socket.getAddress() instanceof Inet4Address) {
       if (context.usesEpoll()) {
@@ -192,7 +188,7 @@ public final class TcpTransport implements Transport {
     return sockets.serverChannelFactory(false);
   }
 
-  /** Accepts one connection at a time, so that a pause takes effect at once. */
+  /// Accepts one connection at a time, so that a pause takes effect at once.
   private static RecvByteBufAllocator oneByOne() {
     return new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1);
   }
@@ -205,10 +201,8 @@ public final class TcpTransport implements Transport {
     }
   }
 
-  /**
-   * A handler that waits until an accepted channel is active, and then replaces itself with the
-   * connection's.
-   */
+  /// A handler that waits until an accepted channel is active, and then replaces itself with the
+  /// connection's.
   @Sharable
   private static final class Accepting extends ChannelInboundHandlerAdapter {
 

@@ -8,10 +8,8 @@ import java.security.SecureRandom;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/**
- * An event loop of Vert.x as the loop of a host. All events are dispatched on one context, so
- * {@link Vertx#currentContext()} is correct inside of handlers.
- */
+/// An event loop of Vert.x as the loop of a host. All events are dispatched on one context, so
+/// [Vertx#currentContext()] is correct inside of handlers.
 public final class VertxLoop implements Loop {
 
   private final NettyContext context;
@@ -21,7 +19,7 @@ public final class VertxLoop implements Loop {
     this.context = context;
   }
 
-  /** The loop of the calling event-loop verticle, or a new one. */
+  /// The loop of the calling event-loop verticle, or a new one.
   public static VertxLoop of(Vertx vertx) {
     return new VertxLoop(NettyContext.ofVerticleOrNew(vertx));
   }

@@ -45,11 +45,9 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Dials one WebSocket address within one timeout: TCP, the proxy tunnel, TLS, and the HTTP upgrade.
- * A failure names its step. It is the channel's last handler until {@link WebSocketLink} takes
- * over.
- */
+/// Dials one WebSocket address within one timeout: TCP, the proxy tunnel, TLS, and the HTTP
+/// upgrade. A failure names its step. It is the channel's last handler until [WebSocketLink] takes
+/// over.
 final class WebSocketDial extends ChannelInboundHandlerAdapter {
 
   private static final int MAX_HEADER_BYTES = 16 << 10;
@@ -63,12 +61,10 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
   private @Nullable Channel channel;
   @LateInit private String step;
 
-  /**
-   * Creates a dial.
-   *
-   * @param proxy null to connect directly
-   * @param tls null for an address without TLS
-   */
+  /// Creates a dial.
+  ///
+  /// @param proxy null to connect directly
+  /// @param tls null for an address without TLS
   WebSocketDial(
       VertxLoop loop,
       WebSocketAddress address,
@@ -122,7 +118,7 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
     return request;
   }
 
-  /** Returns the host and port for the proxy's CONNECT request. The proxy resolves the name. */
+  /// Returns the host and port for the proxy's CONNECT request. The proxy resolves the name.
   private String target() {
     return NetUtil.toSocketAddressString(address.socket().host(), address.socket().port());
   }
@@ -173,9 +169,7 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
     exchange(handshaker.request(), handshaker::check, this::finish);
   }
 
-  /**
-   * Sends one request, and passes the bytes after its response to the handlers of the next step.
-   */
+  /// Sends one request, and passes the bytes after its response to the handlers of the next step.
   private void exchange(HttpRequest request, Consumer<HttpResponse> check, Runnable nextStep) {
     HttpClientCodec codec =
         new HttpClientCodec(
@@ -213,10 +207,8 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
         .addBefore(channel.pipeline().context(this).name(), null, handler);
   }
 
-  /**
-   * Completes the dial. Behind a proxy the server's IP address is unknown, so the dialled address
-   * is reported.
-   */
+  /// Completes the dial. Behind a proxy the server's IP address is unknown, so the dialled address
+  /// is reported.
   private void finish() {
     if (promise.future().isComplete()) {
       return;

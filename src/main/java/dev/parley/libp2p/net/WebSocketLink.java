@@ -24,22 +24,18 @@ import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 
-/**
- * A raw connection over a WebSocket, on the client or server side. Bytes travel in binary frames,
- * whose boundaries are ignored. A Close frame half-closes the connection.
- */
+/// A raw connection over a WebSocket, on the client or server side. Bytes travel in binary frames,
+/// whose boundaries are ignored. A Close frame half-closes the connection.
 public final class WebSocketLink extends ChannelLink {
 
-  /**
-   * The maximum size of a received frame, which fits the several Noise messages that some
-   * implementations combine.
-   */
+  /// The maximum size of a received frame, which fits the several Noise messages that some
+  /// implementations combine.
   private static final int MAX_FRAME = 256 << 10;
 
-  /** The maximum size of a sent frame: one Noise message with its length prefix. */
+  /// The maximum size of a sent frame: one Noise message with its length prefix.
   private static final int SENT_FRAME = 0xffff + 2;
 
-  /** The combined rate limit on WebSocket pings and pongs, equal to that on yamux pings. */
+  /// The combined rate limit on WebSocket pings and pongs, equal to that on yamux pings.
   private static final int PINGS_PER_SECOND = 100;
 
   private static final int PINGS_AT_ONCE = 1_000;
@@ -56,17 +52,15 @@ public final class WebSocketLink extends ChannelLink {
     this.pings = new TokenBucket(PINGS_PER_SECOND, PINGS_AT_ONCE, loop.now());
   }
 
-  /**
-   * Wraps a server-side channel whose upgrade was accepted with status 101. Call it on the host's
-   * event loop, with which the channel must be registered. Its pipeline may contain TLS, but no
-   * HTTP codec.
-   */
+  /// Wraps a server-side channel whose upgrade was accepted with status 101. Call it on the host's
+  /// event loop, with which the channel must be registered. Its pipeline may contain TLS, but no
+  /// HTTP codec.
   public static RawConnection accepted(
       Channel channel, VertxLoop loop, Multiaddr local, Multiaddr remote) {
     return new WebSocketLink(channel, loop, local, remote).install(false);
   }
 
-  /** Wraps a client-side channel whose upgrade was accepted with status 101. */
+  /// Wraps a client-side channel whose upgrade was accepted with status 101.
   static RawConnection dialled(Channel channel, VertxLoop loop, Multiaddr local, Multiaddr remote) {
     return new WebSocketLink(channel, loop, local, remote).install(true);
   }
@@ -124,10 +118,8 @@ public final class WebSocketLink extends ChannelLink {
     }
   }
 
-  /**
-   * Responds to a ping only while the channel is writable, so that a peer that never reads cannot
-   * exhaust the memory.
-   */
+  /// Responds to a ping only while the channel is writable, so that a peer that never reads cannot
+  /// exhaust the memory.
   private void answerPing(ByteBuf payload) {
     if (!closeSent && channel.isWritable()) {
       channel.writeAndFlush(new PongWebSocketFrame(payload.retain()), channel.voidPromise());

@@ -19,13 +19,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Accepts the WebSocket upgrades that an HTTP server hands over. Each channel moves to the host's
- * event loop, so that its bytes cross no threads.
- */
+/// Accepts the WebSocket upgrades that an HTTP server hands over. Each channel moves to the host's
+/// event loop, so that its bytes cross no threads.
 public final class WebSocketListener implements Transport.Listener {
 
-  /** The accept backlog: how many upgrades may wait for the host. */
+  /// The accept backlog: how many upgrades may wait for the host.
   private static final int MAX_WAITING = 256;
 
   private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
@@ -36,7 +34,7 @@ public final class WebSocketListener implements Transport.Listener {
   private final Consumer<RawConnection> accepted;
   private final Queue<Upgrade> waiting = new ArrayDeque<>();
 
-  /** The number of pending upgrades, including those in transit from another event loop. */
+  /// The number of pending upgrades, including those in transit from another event loop.
   private final AtomicInteger unanswered = new AtomicInteger();
 
   private boolean paused;
@@ -44,9 +42,7 @@ public final class WebSocketListener implements Transport.Listener {
 
   private record Upgrade(Channel channel, InetSocketAddress remote, String key) {}
 
-  /**
-   * @param address where others reach the HTTP server
-   */
+  /// @param address where others reach the HTTP server
   public WebSocketListener(
       VertxLoop loop, @Nullable Multiaddr address, Consumer<RawConnection> accepted) {
     this.context = loop.context();
@@ -55,18 +51,16 @@ public final class WebSocketListener implements Transport.Listener {
     this.accepted = accepted;
   }
 
-  /** Whether the backlog of upgrades is full. Thread-safe. */
+  /// Whether the backlog of upgrades is full. Thread-safe.
   public boolean isFull() {
     return unanswered.get() >= MAX_WAITING;
   }
 
-  /**
-   * Completes an upgrade once the host has a free handshake slot. Thread-safe.
-   *
-   * @param detached a channel that is registered with no event loop, and has no handler above TLS
-   * @param remote the peer's address, which behind a proxy differs from the channel's
-   * @param key the request's Sec-WebSocket-Key
-   */
+  /// Completes an upgrade once the host has a free handshake slot. Thread-safe.
+  ///
+  /// @param detached a channel that is registered with no event loop, and has no handler above TLS
+  /// @param remote the peer's address, which behind a proxy differs from the channel's
+  /// @param key the request's Sec-WebSocket-Key
   public void accept(Future<Channel> detached, InetSocketAddress remote, String key) {
     unanswered.incrementAndGet();
     detached.onComplete(
@@ -146,7 +140,7 @@ public final class WebSocketListener implements Transport.Listener {
     return Future.succeededFuture();
   }
 
-  /** Computes the Sec-WebSocket-Accept value for a client's key. */
+  /// Computes the Sec-WebSocket-Accept value for a client's key.
   static String acceptHeader(String key) {
     try {
       byte[] text = (key + ACCEPT_SUFFIX).getBytes(StandardCharsets.US_ASCII);

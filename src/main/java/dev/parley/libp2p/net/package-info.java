@@ -1,4 +1,4 @@
-/** The TCP and WebSocket transports, on a Vert.x event loop. */
+/// The TCP and WebSocket transports, on a Vert.x event loop.
 @NullMarked
 package dev.parley.libp2p.net;
 

@@ -2,7 +2,7 @@ package dev.parley.libp2p.noise;
 
 import dev.parley.base.MalformedException;
 
-/** X25519 by BouncyCastle: 80 µs for a key agreement; the portable fallback. */
+/// X25519 by BouncyCastle: 80 µs for a key agreement; the portable fallback.
 final class BouncyX25519 implements X25519.Pair {
 
   private final byte[] secret;

@@ -13,10 +13,8 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * ChaCha20-Poly1305 with Noise's nonces (section 12.3 of its specification). All connections of an
- * event loop share one instance, so an idle connection holds no cipher.
- */
+/// ChaCha20-Poly1305 with Noise's nonces (section 12.3 of its specification). All connections of an
+/// event loop share one instance, so an idle connection holds no cipher.
 final class ChaChaPoly {
 
   static final int KEY_LENGTH = 32;
@@ -25,7 +23,7 @@ final class ChaChaPoly {
   private static final int NONCE_LENGTH = 12;
   private static final int COUNTER_AT = 4;
 
-  /** The expected ciphertext of the native library's known-answer test. */
+  /// The expected ciphertext of the native library's known-answer test.
   private static final String CHECK = "53108c76519f197106cf6ec4772eca1eb6";
 
   private static final boolean NATIVE = NativeProvider.INSTANCE != null && isRight();
@@ -39,12 +37,12 @@ final class ChaChaPoly {
     this.opening = opening;
   }
 
-  /** Returns the native cipher if it works on this machine, and the JDK's otherwise. */
+  /// Returns the native cipher if it works on this machine, and the JDK's otherwise.
   static ChaChaPoly fastest() {
     return NATIVE ? ofBoringSsl(requireNonNull(NativeProvider.INSTANCE)) : ofJava();
   }
 
-  /** Creates the cipher from BoringSSL, which encrypts 64 KiB in 30 µs. */
+  /// Creates the cipher from BoringSSL, which encrypts 64 KiB in 30 µs.
   static ChaChaPoly ofBoringSsl(Provider provider) {
     try {
       String name = "ChaCha20/Poly1305/NoPadding";
@@ -54,7 +52,7 @@ final class ChaChaPoly {
     }
   }
 
-  /** Creates the cipher from the JDK; the portable fallback. */
+  /// Creates the cipher from the JDK; the portable fallback.
   static ChaChaPoly ofJava() {
     try {
       String name = "ChaCha20-Poly1305";
@@ -64,7 +62,7 @@ final class ChaChaPoly {
     }
   }
 
-  /** Runs a known-answer test on the native library. */
+  /// Runs a known-answer test on the native library.
   private static boolean isRight() {
     try {
       byte[] sealed = new byte[1 + TAG_LENGTH];
@@ -80,7 +78,7 @@ final class ChaChaPoly {
     return new SecretKeySpec(source, from, KEY_LENGTH, "ChaCha20");
   }
 
-  /** Encrypts bytes in place and appends the tag. */
+  /// Encrypts bytes in place and appends the tag.
   void seal(SecretKey key, long counter, byte[] associated, byte[] bytes, int from, int count) {
     try {
       sealing.init(Cipher.ENCRYPT_MODE, key, nonce(counter));
@@ -93,7 +91,7 @@ final class ChaChaPoly {
     }
   }
 
-  /** Decrypts bytes in place and removes the tag. */
+  /// Decrypts bytes in place and removes the tag.
   void open(SecretKey key, long counter, byte[] associated, byte[] bytes, int from, int count) {
     if (count < TAG_LENGTH) {
       throw new MalformedException("an encrypted message is shorter than its tag");

@@ -3,10 +3,10 @@ package dev.parley.libp2p.noise;
 import dev.parley.libp2p.Libp2pException;
 import javax.crypto.SecretKey;
 
-/** A Noise cipher state: a key and a message counter, which is the nonce. */
+/// A Noise cipher state: a key and a message counter, which is the nonce.
 final class CipherState {
 
-  /** The maximum number of messages under one key, as in js-libp2p. */
+  /// The maximum number of messages under one key, as in js-libp2p.
   static final long MAX_MESSAGES = 1L << 32;
 
   private static final byte[] NOTHING = {};
@@ -21,7 +21,7 @@ final class CipherState {
     this.counter = counter;
   }
 
-  /** Encrypts bytes in place; there must be room for the tag after them. */
+  /// Encrypts bytes in place; there must be room for the tag after them.
   void seal(byte[] bytes, int from, int count) {
     seal(NOTHING, bytes, from, count);
   }
@@ -30,7 +30,7 @@ final class CipherState {
     cipher.seal(key, next(), associated, bytes, from, count);
   }
 
-  /** Decrypts bytes in place; the last 16 are the tag. */
+  /// Decrypts bytes in place; the last 16 are the tag.
   void open(byte[] bytes, int from, int count) {
     open(NOTHING, bytes, from, count);
   }

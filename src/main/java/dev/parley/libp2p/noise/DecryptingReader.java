@@ -11,13 +11,11 @@ import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decrypts inbound Noise messages, and offers them to the reader. While the reader is paused,
- * ciphertext stays in the underlying connection; only unconsumed plaintext is buffered here.
- */
+/// Decrypts inbound Noise messages, and offers them to the reader. While the reader is paused,
+/// ciphertext stays in the underlying connection; only unconsumed plaintext is buffered here.
 final class DecryptingReader {
 
-  /** The limit on plaintext that a reader may leave unconsumed. */
+  /// The limit on plaintext that a reader may leave unconsumed.
   private static final int MAX_UNREAD = 256 << 10;
 
   private final Duplex link;
@@ -43,7 +41,7 @@ final class DecryptingReader {
     this.failed = failed;
   }
 
-  /** Pauses the underlying connection until a reader is set. */
+  /// Pauses the underlying connection until a reader is set.
   void holdUntilRead() {
     if (reader == null && !discarded) {
       held = true;
@@ -84,7 +82,7 @@ final class DecryptingReader {
     }
   }
 
-  /** Handles the end of the underlying connection's input. */
+  /// Handles the end of the underlying connection's input.
   void end() {
     ended = true;
     offerUnread();
@@ -94,7 +92,7 @@ final class DecryptingReader {
     return frames.isInside();
   }
 
-  /** Stops decrypting and drops all bytes. */
+  /// Stops decrypting and drops all bytes.
   void discard() {
     discarded = true;
     unread = Unpooled.EMPTY_BUFFER;
@@ -125,10 +123,8 @@ final class DecryptingReader {
     delivered();
   }
 
-  /**
-   * Offers buffered plaintext in the next event loop turn, since the caller that sets a reader may
-   * not be ready yet.
-   */
+  /// Offers buffered plaintext in the next event loop turn, since the caller that sets a reader may
+  /// not be ready yet.
   private void offerSoon() {
     if (delivering) {
       offerAgain = true;
@@ -153,7 +149,7 @@ final class DecryptingReader {
     delivered();
   }
 
-  /** Ends a delivery, and pulls more input if the reader was resumed reentrantly. */
+  /// Ends a delivery, and pulls more input if the reader was resumed reentrantly.
   private void delivered() {
     delivering = false;
     if (linkOffered) {
@@ -187,7 +183,7 @@ final class DecryptingReader {
     }
   }
 
-  /** Appends to a buffer, doubling its capacity so that repeated appends take linear time. */
+  /// Appends to a buffer, doubling its capacity so that repeated appends take linear time.
   private static ByteBuf joined(ByteBuf left, ByteBuf added) {
     if (!left.isReadable()) {
       return added;
@@ -200,7 +196,7 @@ final class DecryptingReader {
     return joined.writeBytes(added);
   }
 
-  /** Reports the end after the last bytes were read, also if the reader is paused for long. */
+  /// Reports the end after the last bytes were read, also if the reader is paused for long.
   private void notifyEnd() {
     Runnable handler = endHandler;
     boolean waits = paused && unread.isReadable();

@@ -5,17 +5,15 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
 
-/**
- * Collects writes and encrypts them: writes of one loop turn share Noise messages. At most one
- * message is held back.
- */
+/// Collects writes and encrypts them: writes of one loop turn share Noise messages. At most one
+/// message is held back.
 final class EncryptingWriter {
 
   static final int MAX_PLAINTEXT = 0xffff - ChaChaPoly.TAG_LENGTH;
 
   private static final int LENGTH_BYTES = 2;
 
-  /** The write queue's initial capacity. Most event loop turns write once or twice. */
+  /// The write queue's initial capacity. Most event loop turns write once or twice.
   private static final int USUAL_WRITES = 2;
 
   private final Duplex link;
@@ -37,7 +35,7 @@ final class EncryptingWriter {
     return ended;
   }
 
-  /** Adds bytes and sends all full messages. */
+  /// Adds bytes and sends all full messages.
   void add(ByteBuf bytes) {
     if (!bytes.isReadable()) {
       bytes.release();
@@ -56,7 +54,7 @@ final class EncryptingWriter {
     }
   }
 
-  /** Flushes, and half-closes the underlying connection. */
+  /// Flushes, and half-closes the underlying connection.
   void end() {
     ended = true;
     flush();

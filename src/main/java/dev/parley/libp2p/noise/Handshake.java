@@ -15,9 +15,7 @@ import io.vertx.core.Promise;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the Noise handshake on a connection. Incomplete messages stay in the connection's buffer.
- */
+/// Runs the Noise handshake on a connection. Incomplete messages stay in the connection's buffer.
 final class Handshake {
 
   private static final int LENGTH_BYTES = 2;
@@ -120,10 +118,8 @@ final class Handshake {
     fail(own ? cause : left("closed in the handshake", cause));
   }
 
-  /**
-   * Returns the error for a peer that disconnects mid-handshake. After this host has authenticated
-   * itself, that means the peer expected another id.
-   */
+  /// Returns the error for a peer that disconnects mid-handshake. After this host has authenticated
+  /// itself, that means the peer expected another id.
   private Libp2pException left(String how, @Nullable Throwable cause) {
     return new Libp2pException(answered ? Reason.IDENTITY : Reason.UNREACHABLE, how, cause);
   }

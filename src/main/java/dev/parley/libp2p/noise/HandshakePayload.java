@@ -12,19 +12,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * The payload of a handshake: the identity key, its signature of the Noise key, and the supported
- * muxers.
- */
+/// The payload of a handshake: the identity key, its signature of the Noise key, and the supported
+/// muxers.
 record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxers) {
 
-  /**
-   * The maximum size of a handshake payload, which fits an RSA key, its signature, and other
-   * implementations' extensions.
-   */
+  /// The maximum size of a handshake payload, which fits an RSA key, its signature, and other
+  /// implementations' extensions.
   static final int MAX_LENGTH = 4 << 10;
 
-  /** The maximum number of muxers in a handshake; more make it malformed. */
+  /// The maximum number of muxers in a handshake; more make it malformed.
   static final int MAX_MUXERS = 16;
 
   private static final int IDENTITY_KEY = 1;
@@ -32,7 +28,7 @@ record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxer
   private static final int EXTENSIONS = 4;
   private static final int STREAM_MUXERS = 2;
 
-  /** The signature length of the longest accepted RSA key. */
+  /// The signature length of the longest accepted RSA key.
   private static final int MAX_SIGNATURE = 1_024;
 
   private static final int MAX_MUXER_NAME = 256;
@@ -44,7 +40,7 @@ record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxer
         identity.publicKey().encoded(), identity.sign(signed(noiseKey)), muxers);
   }
 
-  /** Decodes a handshake payload. Of repeated fields, the last wins. */
+  /// Decodes a handshake payload. Of repeated fields, the last wins.
   static HandshakePayload decode(byte[] encoded) {
     byte[] key = null;
     byte[] signature = null;
@@ -90,7 +86,7 @@ record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxer
     return payload.toBytes();
   }
 
-  /** Verifies the signature; returns the identity key. */
+  /// Verifies the signature; returns the identity key.
   PublicKey proven(byte[] noiseKey) {
     PublicKey key = PublicKey.decode(identityKey);
     if (!key.verify(signed(noiseKey), signature)) {

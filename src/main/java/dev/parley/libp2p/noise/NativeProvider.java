@@ -5,13 +5,11 @@ import org.conscrypt.Conscrypt;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/**
- * The security provider of Conscrypt (BoringSSL), if its native library loads. It isn't registered,
- * so other code of the program keeps its providers.
- */
+/// The security provider of Conscrypt (BoringSSL), if its native library loads. It isn't
+/// registered, so other code of the program keeps its providers.
 final class NativeProvider {
 
-  /** The provider, if there is a native library. Static, since a process loads the library once. */
+  /// The provider, if there is a native library. Static, since a process loads the library once.
   static final @Nullable Provider INSTANCE = load();
 
   private NativeProvider() {}

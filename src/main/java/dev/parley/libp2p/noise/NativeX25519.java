@@ -15,16 +15,16 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import javax.crypto.KeyAgreement;
 
-/** X25519 by BoringSSL: 30 µs for a key agreement. */
+/// X25519 by BoringSSL: 30 µs for a key agreement.
 final class NativeX25519 implements X25519 {
 
-  /** The DER headers of a private key (PKCS #8) and a public key (X.509). */
+  /// The DER headers of a private key (PKCS #8) and a public key (X.509).
   private static final byte[] PRIVATE_HEAD =
       HexFormat.of().parseHex("302e020100300506032b656e04220420");
 
   private static final byte[] PUBLIC_HEAD = HexFormat.of().parseHex("302a300506032b656e032100");
 
-  /** The expected result of the native library's known-answer test, computed with BouncyCastle. */
+  /// The expected result of the native library's known-answer test, computed with BouncyCastle.
   private static final String CHECK =
       "047f039121185037c302191e45982949f7d9b2c310cf0e173321535fbc14df3e";
 
@@ -45,7 +45,7 @@ final class NativeX25519 implements X25519 {
     base = publicKey(Arrays.copyOf(new byte[] {9}, LENGTH));
   }
 
-  /** Runs a known-answer test on the native library. */
+  /// Runs a known-answer test on the native library.
   private static boolean isRight() {
     try {
       Pair ones = new NativeX25519(requireNonNull(NativeProvider.INSTANCE)).pair(filled(1));

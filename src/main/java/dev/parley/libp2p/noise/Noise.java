@@ -11,10 +11,8 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The Noise protocol of libp2p (Noise_XX_25519_ChaChaPoly_SHA256): both sides prove their identity
- * keys, which stay hidden from eavesdroppers. One instance for each host.
- */
+/// The Noise protocol of libp2p (Noise_XX_25519_ChaChaPoly_SHA256): both sides prove their identity
+/// keys, which stay hidden from eavesdroppers. One instance for each host.
 public final class Noise implements Security {
 
   public static final String PROTOCOL = "/noise";
@@ -27,10 +25,8 @@ public final class Noise implements Security {
   private final byte[] payload;
   private final boolean namesMuxers;
 
-  /**
-   * Loads native libraries and classes. It may take most of a second, so call it outside of the
-   * loop before the constructor.
-   */
+  /// Loads native libraries and classes. It may take most of a second, so call it outside of the
+  /// loop before the constructor.
   public static void load() {
     PrivateKey key = PrivateKey.generate(KeyType.SECP256K1, new Random(0));
     X25519.Pair pair = X25519.fastest().pair(key.secret());
@@ -38,12 +34,10 @@ public final class Noise implements Security {
     ChaChaPoly.fastest();
   }
 
-  /**
-   * Creates a Noise key and signs it, once for all handshakes.
-   *
-   * @param muxers the supported muxers, the preferred one first; empty to disable early muxer
-   *     negotiation
-   */
+  /// Creates a Noise key and signs it, once for all handshakes.
+  ///
+  /// @param muxers the supported muxers, the preferred one first; empty to disable early muxer
+  ///   negotiation
   public Noise(PrivateKey key, List<String> muxers, Loop loop) {
     this(key, muxers, loop, X25519.fastest());
   }
@@ -61,7 +55,7 @@ public final class Noise implements Security {
     return PROTOCOL;
   }
 
-  /** Runs the Noise handshake. The caller enforces the timeout by closing the connection. */
+  /// Runs the Noise handshake. The caller enforces the timeout by closing the connection.
   @Override
   public Future<Secured> secure(Duplex link, boolean initiator, @Nullable PeerId expected) {
     return new Handshake(this, link, initiator, expected).run();

@@ -5,10 +5,8 @@ import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reassembles encrypted messages from network packets. The buffer grows with the received bytes, so
- * a length prefix alone allocates nothing; between messages there is no buffer.
- */
+/// Reassembles encrypted messages from network packets. The buffer grows with the received bytes,
+/// so a length prefix alone allocates nothing; between messages there is no buffer.
 final class NoiseFrameBuffer {
 
   private static final int SMALLEST_ROOM = 1 << 10;
@@ -19,7 +17,7 @@ final class NoiseFrameBuffer {
   private int length = NONE;
   private int firstByte = NONE;
 
-  /** Reads bytes up to the end of a message; returns it, or null if it is incomplete. */
+  /// Reads bytes up to the end of a message; returns it, or null if it is incomplete.
   byte @Nullable [] next(ByteBuf bytes) {
     if (length == NONE && !readLength(bytes)) {
       return null;
@@ -42,7 +40,7 @@ final class NoiseFrameBuffer {
     return length != NONE || firstByte != NONE;
   }
 
-  /** Returns the buffer's capacity. */
+  /// Returns the buffer's capacity.
   int room() {
     return frame == null ? 0 : frame.length;
   }

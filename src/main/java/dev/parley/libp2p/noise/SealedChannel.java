@@ -11,9 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A Noise-encrypted connection after the handshake. When idle, it holds two keys and no buffers.
- */
+/// A Noise-encrypted connection after the handshake. When idle, it holds two keys and no buffers.
 final class SealedChannel implements Duplex {
 
   private static final Logger LOG = LoggerFactory.getLogger(SealedChannel.class);
@@ -36,7 +34,7 @@ final class SealedChannel implements Duplex {
     link.closeHandler(this::linkClosed);
   }
 
-  /** Pauses the underlying connection until a reader is set. */
+  /// Pauses the underlying connection until a reader is set.
   void holdUntilRead() {
     input.holdUntilRead();
   }

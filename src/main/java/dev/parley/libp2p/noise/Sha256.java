@@ -6,7 +6,7 @@ import java.util.Arrays;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** SHA-256 and Noise's HKDF (section 4.3 of its specification). */
+/// SHA-256 and Noise's HKDF (section 4.3 of its specification).
 final class Sha256 {
 
   static final int LENGTH = 32;
@@ -31,7 +31,7 @@ final class Sha256 {
     return digest.digest();
   }
 
-  /** Returns two keys of 32 bytes each, concatenated. */
+  /// Returns two keys of 32 bytes each, concatenated.
   byte[] derive(byte[] chainingKey, byte[] input) {
     byte[] temporary = hmac(chainingKey, input);
     byte[] first = hmac(temporary, new byte[] {1});

@@ -5,10 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The symmetric state of a handshake (section 5.2 of the Noise specification). Written here, since
- * Maven Central has no maintained Noise library.
- */
+/// The symmetric state of a handshake (section 5.2 of the Noise specification). Written here, since
+/// Maven Central has no maintained Noise library.
 final class SymmetricState {
 
   private final Sha256 sha256;
@@ -17,7 +15,7 @@ final class SymmetricState {
   private byte[] chainingKey;
   private @Nullable CipherState state;
 
-  /** Uses the protocol name as the initial hash, since the name has exactly that length. */
+  /// Uses the protocol name as the initial hash, since the name has exactly that length.
   SymmetricState(String protocolName, Sha256 sha256, ChaChaPoly cipher) {
     this.sha256 = sha256;
     this.cipher = cipher;
@@ -37,12 +35,12 @@ final class SymmetricState {
     state = new CipherState(cipher, ChaChaPoly.key(derived, Sha256.LENGTH), 0);
   }
 
-  /** The number of bytes that encryption adds now: 0 before the first key. */
+  /// The number of bytes that encryption adds now: 0 before the first key.
   int overhead() {
     return state == null ? 0 : ChaChaPoly.TAG_LENGTH;
   }
 
-  /** Encrypts bytes in place, with room for the tag; returns the new length. */
+  /// Encrypts bytes in place, with room for the tag; returns the new length.
   int encryptAndHash(byte[] bytes, int from, int count) {
     if (state != null) {
       state.seal(hash, bytes, from, count);
@@ -68,7 +66,7 @@ final class SymmetricState {
     return hash.clone();
   }
 
-  /** The cipher states of the two directions, the initiator's first. */
+  /// The cipher states of the two directions, the initiator's first.
   CipherState[] split() {
     byte[] noInput = {};
     byte[] derived = sha256.derive(chainingKey, noInput);

@@ -4,11 +4,9 @@ import dev.parley.base.LateInit;
 import dev.parley.base.MalformedException;
 import java.util.Arrays;
 
-/**
- * The three messages of the XX pattern (section 7.5 of the Noise specification), without length
- * prefixes: {@code e}, then {@code e, ee, s, es}, then {@code s, se}. Each side calls the three
- * methods of its part once, in order.
- */
+/// The three messages of the XX pattern (section 7.5 of the Noise specification), without length
+/// prefixes: `e`, then `e, ee, s, es`, then `s, se`. Each side calls the three methods of its part
+/// once, in order.
 final class XxPattern {
 
   static final String NAME = "Noise_XX_25519_ChaChaPoly_SHA256";
@@ -16,7 +14,7 @@ final class XxPattern {
   private static final int KEY = X25519.LENGTH;
   private static final int SEALED_KEY = KEY + ChaChaPoly.TAG_LENGTH;
 
-  /** The maximum size of a handshake message, excluding its payload. */
+  /// The maximum size of a handshake message, excluding its payload.
   static final int MAX_OVERHEAD = KEY + SEALED_KEY + ChaChaPoly.TAG_LENGTH;
 
   private final SymmetricState state;
@@ -38,7 +36,7 @@ final class XxPattern {
     return message;
   }
 
-  /** Reads the first message; its payload is unencrypted and ignored. */
+  /// Reads the first message; its payload is unencrypted and ignored.
   void readFirst(byte[] message) {
     readEphemeral(message);
     state.decryptAndHash(message, KEY, message.length - KEY);
@@ -85,7 +83,7 @@ final class XxPattern {
     return state.handshakeHash();
   }
 
-  /** The cipher states of the two directions, the initiator's first. */
+  /// The cipher states of the two directions, the initiator's first.
   CipherState[] split() {
     return state.split();
   }

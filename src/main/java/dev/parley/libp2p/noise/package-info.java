@@ -1,4 +1,4 @@
-/** The Noise security protocol of libp2p: mutual authentication and transport encryption. */
+/// The Noise security protocol of libp2p: mutual authentication and transport encryption.
 @NullMarked
 package dev.parley.libp2p.noise;
 

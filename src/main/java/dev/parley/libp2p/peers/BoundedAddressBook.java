@@ -10,25 +10,23 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An address book with a limited size. When it is full, addresses that were only reported and
- * expire soonest are removed first, so a flood cannot displace peers that were really reached.
- */
+/// An address book with a limited size. When it is full, addresses that were only reported and
+/// expire soonest are removed first, so a flood cannot displace peers that were really reached.
 public final class BoundedAddressBook implements AddressBook {
 
-  /** The default capacity, at which worst-case addresses use about a twentieth of the heap. */
+  /// The default capacity, at which worst-case addresses use about a twentieth of the heap.
   private static final int DEFAULT_MAX_PEERS =
       (int) Math.min(10_000, Runtime.getRuntime().maxMemory() / 50_000);
 
-  /** Bounds the total number of addresses, each of which uses up to about 600 bytes. */
+  /// Bounds the total number of addresses, each of which uses up to about 600 bytes.
   private static final int MAX_ADDRESSES_PER_PEER_ON_AVERAGE = 4;
 
-  /** The divisor for batch eviction, which amortizes the cost of sorting all peers. */
+  /// The divisor for batch eviction, which amortizes the cost of sorting all peers.
   private static final int FRACTION_DROPPED = 16;
 
   private static final long MAX_LIFETIME_MILLIS = 30L * 24 * 3_600_000;
 
-  /** The time to live of an address that was dialled successfully. */
+  /// The time to live of an address that was dialled successfully.
   private static final long REACHED_LIFETIME_MILLIS = 24 * 3_600_000;
 
   private final Loop loop;
@@ -105,7 +103,7 @@ public final class BoundedAddressBook implements AddressBook {
     return alive;
   }
 
-  /** The number of addresses, including expired ones. */
+  /// The number of addresses, including expired ones.
   int addressCount() {
     return addressCount;
   }

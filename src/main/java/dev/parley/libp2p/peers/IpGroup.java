@@ -7,12 +7,10 @@ import dev.parley.libp2p.address.Multiaddr;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
-/**
- * A group of addresses that may belong to one operator: an IPv4 /16, an IPv6 /32, or one DNS name.
- * Many addresses in one group are cheap for an attacker; many groups are not.
- *
- * @param key the same for addresses of a group
- */
+/// A group of addresses that may belong to one operator: an IPv4 /16, an IPv6 /32, or one DNS name.
+/// Many addresses in one group are cheap for an attacker; many groups are not.
+///
+/// @param key the same for addresses of a group
 public record IpGroup(String key) {
 
   public static IpGroup of(Multiaddr address) {
@@ -30,7 +28,7 @@ public record IpGroup(String key) {
     return new IpGroup(key.toString());
   }
 
-  /** Parses an IP address, without a DNS query. */
+  /// Parses an IP address, without a DNS query.
   static InetAddress literal(String ip) {
     try {
       return InetAddress.getByName(ip);

@@ -3,10 +3,10 @@ package dev.parley.libp2p.peers;
 import dev.parley.libp2p.address.Multiaddr;
 import java.util.Comparator;
 
-/** An address of a peer, with its history of dials. */
+/// An address of a peer, with its history of dials.
 final class KnownAddress {
 
-  /** The half-life of an address's failure count, since outages are usually temporary. */
+  /// The half-life of an address's failure count, since outages are usually temporary.
   private static final long FAILURE_HALF_LIFE_MILLIS = 10 * 60_000;
 
   private static final int MAX_FAILURES = 16;
@@ -41,14 +41,12 @@ final class KnownAddress {
     return expiresAt <= now;
   }
 
-  /** The eviction rank; addresses that were only reported are removed first. */
+  /// The eviction rank; addresses that were only reported are removed first.
   int evictionRank() {
     return wasReached() ? 2 : fromPeer ? 1 : 0;
   }
 
-  /**
-   * Order for dialling: no recent failures, then reached last, then reported by the peer itself.
-   */
+  /// Order for dialling: no recent failures, then reached last, then reported by the peer itself.
   static Comparator<KnownAddress> bestFirst(long now) {
     return Comparator.comparingInt((KnownAddress known) -> known.recentFailures(now))
         .thenComparing(known -> known.reachedAt, Comparator.reverseOrder())

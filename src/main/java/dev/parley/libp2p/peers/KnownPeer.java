@@ -8,13 +8,11 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The addresses of one peer. */
+/// The addresses of one peer.
 final class KnownPeer {
 
-  /**
-   * The maximum number of addresses per peer: enough for a multi-homed machine, while bounding the
-   * dials.
-   */
+  /// The maximum number of addresses per peer: enough for a multi-homed machine, while bounding the
+  /// dials.
   static final int MAX_ADDRESSES = 16;
 
   final PeerId peer;
@@ -37,7 +35,7 @@ final class KnownPeer {
     return null;
   }
 
-  /** Returns the entry of an address, or adds it; null if the list is full of better ones. */
+  /// Returns the entry of an address, or adds it; null if the list is full of better ones.
   @Nullable KnownAddress findOrAdd(Multiaddr address, int evictionRank) {
     KnownAddress known = find(address);
     if (known != null) {

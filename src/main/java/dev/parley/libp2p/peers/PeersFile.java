@@ -23,43 +23,37 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The file in which a host remembers its peers over a restart: each line has the time and address
- * at which a peer was last seen. A question mark at the end marks an address that was never
- * dialled. These methods block on the disk.
- */
+/// The file in which a host remembers its peers over a restart: each line has the time and address
+/// at which a peer was last seen. A question mark at the end marks an address that was never
+/// dialled. These methods block on the disk.
 public final class PeersFile {
 
-  /** The maximum number of saved peers, enough to rejoin a network. */
+  /// The maximum number of saved peers, enough to rejoin a network.
   static final int MAX_ENTRIES = 1_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(PeersFile.class);
 
   private static final String UNPROVEN = " ?";
 
-  /**
-   * The maximum file size. Each line has a time of up to 30 characters, a space, an address, a
-   * question mark and a line break.
-   */
+  /// The maximum file size. Each line has a time of up to 30 characters, a space, an address, a
+  /// question mark and a line break.
   private static final int MAX_BYTES = MAX_ENTRIES * (2 * Multiaddr.MAX_LENGTH + 34);
 
   private final Path path;
 
-  /**
-   * A saved peer.
-   *
-   * @param address its listen address, without {@code /p2p/…}
-   * @param lastSeenMillis in Unix milliseconds
-   * @param proven whether this host has dialled the address successfully; otherwise the peer only
-   *     reported it
-   */
+  /// A saved peer.
+  ///
+  /// @param address its listen address, without `/p2p/…`
+  /// @param lastSeenMillis in Unix milliseconds
+  /// @param proven whether this host has dialled the address successfully; otherwise the peer only
+  ///   reported it
   public record Entry(PeerId peer, Multiaddr address, long lastSeenMillis, boolean proven) {}
 
   public PeersFile(Path path) {
     this.path = path;
   }
 
-  /** Reads the peers, the last seen first. Damaged lines are skipped. */
+  /// Reads the peers, the last seen first. Damaged lines are skipped.
   public List<Entry> load() {
     if (!Files.exists(path)) {
       return List.of();
@@ -77,7 +71,7 @@ public final class PeersFile {
     return failure instanceof AccessDeniedException ? "permission denied" : failure.getMessage();
   }
 
-  /** Replaces the file atomically. */
+  /// Replaces the file atomically.
   public void save(Collection<Entry> entries) {
     try {
       SecretFile.replace(path, format(entries).getBytes(StandardCharsets.UTF_8));
@@ -111,7 +105,7 @@ public final class PeersFile {
     return entries;
   }
 
-  /** Adds the valid lines to the entries; returns the number of invalid ones. */
+  /// Adds the valid lines to the entries; returns the number of invalid ones.
   static int parse(String text, List<Entry> entries) {
     int unreadable = 0;
     for (String line : text.split("\n")) {

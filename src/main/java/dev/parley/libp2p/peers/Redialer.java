@@ -12,16 +12,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * Redials one peer that should stay connected. The backoff runs from the start of the last dial.
- * Confined to the host's event loop.
- */
+/// Redials one peer that should stay connected. The backoff runs from the start of the last dial.
+/// Confined to the host's event loop.
 public final class Redialer {
 
-  /**
-   * The head start of TCP over WebSocket addresses. It is short, since a firewall may let TCP dials
-   * hang.
-   */
+  /// The head start of TCP over WebSocket addresses. It is short, since a firewall may let TCP
+  /// dials hang.
   private static final long WEB_SOCKET_DELAY_MILLIS = 500;
 
   private static final long NOT_WAITING = Long.MIN_VALUE;
@@ -36,7 +32,7 @@ public final class Redialer {
     this.host = host;
   }
 
-  /** When the next dial is due on the loop's clock; never while one is running. */
+  /// When the next dial is due on the loop's clock; never while one is running.
   public long dueAt(Backoff backoff, int retries) {
     if (dialling) {
       return Long.MAX_VALUE;
@@ -55,17 +51,17 @@ public final class Redialer {
     waitingSince = NOT_WAITING;
   }
 
-  /** Returns the number of consecutive failed dials. */
+  /// Returns the number of consecutive failed dials.
   public int failures() {
     return failures;
   }
 
-  /** Resets the backoff once the peer is connected. */
+  /// Resets the backoff once the peer is connected.
   public void connected() {
     failures = 0;
   }
 
-  /** Dials the peer's addresses, which the host merges into one connection attempt. */
+  /// Dials the peer's addresses, which the host merges into one connection attempt.
   public Future<Connection> dial(Collection<Multiaddr> addresses) {
     dialling = true;
     waitFromNow();
@@ -76,7 +72,7 @@ public final class Redialer {
         });
   }
 
-  /** Dials TCP before WebSocket, since it is cheaper and needs no proxy. */
+  /// Dials TCP before WebSocket, since it is cheaper and needs no proxy.
   private Future<Connection> connect(Collection<Multiaddr> addresses) {
     List<Multiaddr> tcp = addresses.stream().filter(one -> !one.isWebSocket()).toList();
     List<Multiaddr> webSocket = addresses.stream().filter(Multiaddr::isWebSocket).toList();
@@ -114,9 +110,8 @@ public final class Redialer {
     return new Libp2pException(Reason.UNREACHABLE, message);
   }
 
-  /**
-   * Whether a dial was denied or reached another peer id, which is more informative than a timeout.
-   */
+  /// Whether a dial was denied or reached another peer id, which is more informative than a
+  /// timeout.
   private static boolean isConclusive(Throwable failure) {
     return failure instanceof Libp2pException known
         && (known.reason() == Reason.DENIED || known.answered() != null);

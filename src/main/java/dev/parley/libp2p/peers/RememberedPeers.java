@@ -25,27 +25,24 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Finds the peers of the last run again: after a start it dials them one after the other, from many
- * networks, until enough are connected; and again when too few are left.
- *
- * <p>It stores the peers that it reached, and inbound peers that reported a listen address: a
- * bootstrap node dials nobody, and would be alone after a restart. Inbound peers may be invented by
- * an attacker, so they are dialled last and forgotten first.
- */
+/// Finds the peers of the last run again: after a start it dials them one after the other, from
+/// many networks, until enough are connected; and again when too few are left.
+///
+/// It stores the peers that it reached, and inbound peers that reported a listen address: a
+/// bootstrap node dials nobody, and would be alone after a restart. Inbound peers may be invented
+/// by an attacker, so they are dialled last and forgotten first.
 public final class RememberedPeers implements PeerListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(RememberedPeers.class);
 
-  /**
-   * The time to live of a saved address in the address book. It is extended when the peer responds.
-   */
+  /// The time to live of a saved address in the address book. It is extended when the peer
+  /// responds.
   private static final long LIFETIME_MILLIS = 3_600_000;
 
-  /** The delay between two dials. */
+  /// The delay between two dials.
   private static final long DIAL_PAUSE_MILLIS = 250;
 
-  /** How often the file is written. */
+  /// How often the file is written.
   private static final long SAVE_MILLIS = 60_000;
 
   private final Host host;
@@ -66,12 +63,10 @@ public final class RememberedPeers implements PeerListener {
     this.enoughConnections = enoughConnections;
   }
 
-  /**
-   * Loads and dials the saved peers. Call it on the host's event loop.
-   *
-   * @param disk runs blocking tasks in order, on another thread
-   * @param enoughConnections the number of connections at which dialling stops
-   */
+  /// Loads and dials the saved peers. Call it on the host's event loop.
+  ///
+  /// @param disk runs blocking tasks in order, on another thread
+  /// @param enoughConnections the number of connections at which dialling stops
   public static RememberedPeers start(
       Host host, PeersFile file, Executor disk, int enoughConnections) {
     RememberedPeers remembered = new RememberedPeers(host, file, disk, enoughConnections);
@@ -109,7 +104,7 @@ public final class RememberedPeers implements PeerListener {
     see(peer);
   }
 
-  /** Writes the file a last time and stops. */
+  /// Writes the file a last time and stops.
   public Future<Void> close() {
     if (closed) {
       return Future.succeededFuture();
@@ -139,7 +134,7 @@ public final class RememberedPeers implements PeerListener {
     dialAgain();
   }
 
-  /** Redials all saved peers, since the whole network may have been down. */
+  /// Redials all saved peers, since the whole network may have been down.
   private void dialAgain() {
     List<Entry> lastSeenFirst = List.copyOf(entries.values()).reversed();
     Map<Boolean, List<Entry>> byProof =
@@ -149,10 +144,8 @@ public final class RememberedPeers implements PeerListener {
     dialNext(peers.iterator());
   }
 
-  /**
-   * Sorts peers so that each network's last seen peer comes first, then each network's second, and
-   * so on.
-   */
+  /// Sorts peers so that each network's last seen peer comes first, then each network's second, and
+  /// so on.
   static List<PeerId> fromManyNetworks(List<Entry> lastSeenFirst) {
     Map<IpGroup, List<PeerId>> networks = new LinkedHashMap<>();
     for (Entry entry : lastSeenFirst) {
@@ -196,7 +189,7 @@ public final class RememberedPeers implements PeerListener {
     changed = true;
   }
 
-  /** Evicts the oldest unverified peer. A verified one is evicted only for another verified one. */
+  /// Evicts the oldest unverified peer. A verified one is evicted only for another verified one.
   private boolean forgetOne(boolean forProven) {
     Optional<Entry> oldest =
         entries.values().stream()

@@ -1,4 +1,4 @@
-/** The peer store: known addresses with their trust levels, their persistence, and redialling. */
+/// The peer store: known addresses with their trust levels, their persistence, and redialling.
 @NullMarked
 package dev.parley.libp2p.peers;
 

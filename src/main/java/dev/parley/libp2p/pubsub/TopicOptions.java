@@ -1,15 +1,13 @@
 package dev.parley.libp2p.pubsub;
 
-/**
- * Options of a joined topic.
- *
- * @param subscribe whether to receive its messages; if false, the host only publishes
- * @param maxMessageSize the most bytes of data in a message; a peer that sends more is penalised
- * @param scoring the score parameters of this topic
- */
+/// Options of a joined topic.
+///
+/// @param subscribe whether to receive its messages; if false, the host only publishes
+/// @param maxMessageSize the most bytes of data in a message; a peer that sends more is penalised
+/// @param scoring the score parameters of this topic
 public record TopicOptions(boolean subscribe, int maxMessageSize, TopicScoring scoring) {
 
-  /** The payload size that most peers accept: a 64 KiB RPC, minus room for the other fields. */
+  /// The payload size that most peers accept: a 64 KiB RPC, minus room for the other fields.
   private static final int COMMONLY_ACCEPTED = 65_000;
 
   public static final TopicOptions DEFAULT =

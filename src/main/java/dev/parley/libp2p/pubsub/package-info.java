@@ -1,4 +1,4 @@
-/** The publish-subscribe API, which the package {@code gossipsub} implements. */
+/// The publish-subscribe API, which the package `gossipsub` implements.
 @NullMarked
 package dev.parley.libp2p.pubsub;
 

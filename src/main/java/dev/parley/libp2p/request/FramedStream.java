@@ -16,11 +16,9 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Length-prefixed messages on a stream. The length is checked before memory is allocated, and the
- * buffer grows with the bytes that have really arrived. A malformed message resets the stream, also
- * if the handler finds it {@link MalformedException}.
- */
+/// Length-prefixed messages on a stream. The length is checked before memory is allocated, and the
+/// buffer grows with the bytes that have really arrived. A malformed message resets the stream,
+/// also if the handler finds it [MalformedException].
 public final class FramedStream {
 
   public enum Prefix {
@@ -28,13 +26,13 @@ public final class FramedStream {
     INT32
   }
 
-  /** The maximum size of a varint length prefix, which covers lengths below 2^28. */
+  /// The maximum size of a varint length prefix, which covers lengths below 2^28.
   private static final int MAX_VARINT = 4;
 
-  /** The size up to which a message is copied into one buffer with its length prefix. */
+  /// The size up to which a message is copied into one buffer with its length prefix.
   private static final int COPIED = 4 << 10;
 
-  /** The initial buffer of a message that arrives in parts. */
+  /// The initial buffer of a message that arrives in parts.
   private static final int FIRST_ROOM = 512;
 
   private final Stream stream;
@@ -49,16 +47,16 @@ public final class FramedStream {
   private @Nullable Runnable dropped;
   private ByteBuf unread = Unpooled.EMPTY_BUFFER;
 
-  /** The part of the current message that has arrived; the array doubles when it is full. */
+  /// The part of the current message that has arrived; the array doubles when it is full.
   private byte @Nullable [] message;
 
   private int length;
   private int filled;
 
-  /** The bytes of complete messages that the owner of the stream holds. */
+  /// The bytes of complete messages that the owner of the stream holds.
   private int held;
 
-  /** The remaining bytes of a message that is being skipped. */
+  /// The remaining bytes of a message that is being skipped.
   private long toSkip;
 
   private boolean paused;
@@ -73,48 +71,42 @@ public final class FramedStream {
     this.maxLength = maxLength;
   }
 
-  /**
-   * Charges partial messages to a shared memory budget; call this method first. The stream's owner
-   * must call {@link #reset()} on close, or the budget leaks.
-   */
+  /// Charges partial messages to a shared memory budget; call this method first. The stream's owner
+  /// must call [#reset()] on close, or the budget leaks.
   public FramedStream within(MessageBudget shared) {
     this.shared = shared;
     return this;
   }
 
-  /**
-   * When the shared budget is exhausted, skips the partial message instead of resetting the stream,
-   * and calls the handler.
-   */
+  /// When the shared budget is exhausted, skips the partial message instead of resetting the
+  /// stream, and calls the handler.
   public FramedStream dropHandler(Runnable handler) {
     this.dropped = handler;
     return this;
   }
 
-  /** Sets the handler of messages; it may keep the buffers. */
+  /// Sets the handler of messages; it may keep the buffers.
   public FramedStream handler(Handler<Buffer> handler) {
     this.handler = handler;
     stream.handler(this::received);
     return this;
   }
 
-  /** Called after the stream was reset because a message was too long, cut off or malformed. */
+  /// Called after the stream was reset because a message was too long, cut off or malformed.
   public FramedStream failureHandler(Handler<Throwable> handler) {
     this.failed = handler;
     return this;
   }
 
-  /**
-   * Skips messages that are too long, up to a length, instead of resetting the stream; the handler
-   * gets the length of each.
-   */
+  /// Skips messages that are too long, up to a length, instead of resetting the stream; the handler
+  /// gets the length of each.
   public FramedStream skipLonger(int maxLength, Handler<Long> handler) {
     this.maxSkipped = maxLength;
     this.skipped = handler;
     return this;
   }
 
-  /** Sets the handler for a half-close by the peer at a message boundary. */
+  /// Sets the handler for a half-close by the peer at a message boundary.
   public FramedStream endHandler(Handler<Void> handler) {
     this.endHandler = handler;
     stream.endHandler(_ -> {
@@ -124,11 +116,9 @@ public final class FramedStream {
     return this;
   }
 
-  /**
-   * Counts memory for complete messages against the shared budget, which may reset the stream.
-   *
-   * @param bytes all that the owner holds now
-   */
+  /// Counts memory for complete messages against the shared budget, which may reset the stream.
+  ///
+  /// @param bytes all that the owner holds now
   void holds(int bytes) {
     boolean freed = bytes < held;
     held = bytes;
@@ -139,7 +129,7 @@ public final class FramedStream {
     account();
   }
 
-  /** Returns the backing array of a received message, without copying. */
+  /// Returns the backing array of a received message, without copying.
   public static byte[] bytes(Buffer message) {
     return Buffers.unwrap(message).array();
   }
@@ -148,7 +138,7 @@ public final class FramedStream {
     return stream;
   }
 
-  /** Sends a message with its length prefix. */
+  /// Sends a message with its length prefix.
   public Future<Void> write(Buffer message) {
     ByteBuf body = Buffers.unwrap(message);
     boolean together = message.length() <= COPIED;
@@ -166,7 +156,7 @@ public final class FramedStream {
     return stream.write(message);
   }
 
-  /** Pauses message delivery, which applies backpressure once the receive window is full. */
+  /// Pauses message delivery, which applies backpressure once the receive window is full.
   public void pause() {
     paused = true;
     stream.pause();
@@ -180,13 +170,13 @@ public final class FramedStream {
     }
   }
 
-  /** Resets the stream; no message is delivered after that. */
+  /// Resets the stream; no message is delivered after that.
   public void reset() {
     stop();
     stream.reset();
   }
 
-  /** Frees the stream's memory because the budget is exhausted. */
+  /// Frees the stream's memory because the budget is exhausted.
   void giveUp(String why) {
     if (dropped != null) {
       toSkip = (long) length - filled;
@@ -198,7 +188,7 @@ public final class FramedStream {
     failed.handle(new Libp2pException(Reason.LIMIT, why));
   }
 
-  /** Whether a message has arrived in part; at the end of a stream that is an error. */
+  /// Whether a message has arrived in part; at the end of a stream that is an error.
   public boolean isInsideMessage() {
     return message != null || toSkip > 0 || unread.isReadable();
   }
@@ -263,7 +253,7 @@ public final class FramedStream {
     }
   }
 
-  /** Reads more of the current message; true if it is complete. */
+  /// Reads more of the current message; true if it is complete.
   private boolean fill() {
     if (message == null && !begin()) {
       return false;
@@ -279,7 +269,7 @@ public final class FramedStream {
     return !stopped && filled == length;
   }
 
-  /** Charges the partial message and the retained ones to the shared budget. */
+  /// Charges the partial message and the retained ones to the shared budget.
   private void account() {
     if (shared == null || stopped) {
       return;
@@ -311,7 +301,7 @@ public final class FramedStream {
     return true;
   }
 
-  /** Drops bytes of a message that is too long; true at its end. */
+  /// Drops bytes of a message that is too long; true at its end.
   private boolean skip() {
     int dropped = (int) Math.min(toSkip, unread.readableBytes());
     unread.skipBytes(dropped);

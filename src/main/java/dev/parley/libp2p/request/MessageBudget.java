@@ -3,16 +3,14 @@ package dev.parley.libp2p.request;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * A shared memory budget for partially received messages, queued requests and unsent responses.
- * When it is exceeded, the stream that has held memory longest is evicted, so slow peers cannot
- * block others. Confined to the host's event loop.
- */
+/// A shared memory budget for partially received messages, queued requests and unsent responses.
+/// When it is exceeded, the stream that has held memory longest is evicted, so slow peers cannot
+/// block others. Confined to the host's event loop.
 public final class MessageBudget {
 
   private final long maxBytes;
 
-  /** The bytes that each stream holds, longest holder first. */
+  /// The bytes that each stream holds, longest holder first.
   private final Map<FramedStream, Integer> rooms = new LinkedHashMap<>();
 
   private long held;
@@ -25,7 +23,7 @@ public final class MessageBudget {
     return held;
   }
 
-  /** Sets the bytes that a stream holds. */
+  /// Sets the bytes that a stream holds.
   void takes(FramedStream stream, int room) {
     Integer before = rooms.put(stream, room);
     held += room - (before == null ? 0 : before);

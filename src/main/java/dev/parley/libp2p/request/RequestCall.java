@@ -12,7 +12,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 
-/** A single request on its own stream, with a timeout. */
+/// A single request on its own stream, with a timeout.
 final class RequestCall {
 
   private final Loop loop;
@@ -50,9 +50,7 @@ final class RequestCall {
     framed.handler(this::answered);
   }
 
-  /**
-   * Completes the request. The timer keeps running, to reset a stream that the peer leaves open.
-   */
+  /// Completes the request. The timer keeps running, to reset a stream that the peer leaves open.
   private void answered(Buffer message) {
     if (!answer.tryComplete(message)) {
       requireNonNull(framed).reset();

@@ -13,10 +13,10 @@ import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Sends pipelined requests over one stream, and closes the stream when it is idle. */
+/// Sends pipelined requests over one stream, and closes the stream when it is idle.
 public final class RequestChannel {
 
-  /** The request timeout, which allows 256 KiB at 9 KB/s. */
+  /// The request timeout, which allows 256 KiB at 9 KB/s.
   public static final long TIMEOUT_MILLIS = 30_000;
 
   private static final long IDLE_MILLIS = 20_000;
@@ -43,7 +43,7 @@ public final class RequestChannel {
     return closed;
   }
 
-  /** Sends a request on a channel that is not closed. */
+  /// Sends a request on a channel that is not closed.
   public Future<byte[]> ask(byte[] request) {
     Pending next = new Pending(request, Promise.promise(), loop.now());
     pending.add(next);
@@ -89,7 +89,7 @@ public final class RequestChannel {
     }
   }
 
-  /** Resets the stream; pending requests fail with a {@link Libp2pException}. */
+  /// Resets the stream; pending requests fail with a [Libp2pException].
   public void abort(Throwable cause) {
     if (isClosed()) {
       return;

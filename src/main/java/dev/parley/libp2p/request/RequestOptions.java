@@ -2,15 +2,13 @@ package dev.parley.libp2p.request;
 
 import dev.parley.libp2p.request.FramedStream.Prefix;
 
-/**
- * Options of a request-response protocol.
- *
- * @param prefix the encoding of the length prefix
- * @param maxLength the longest request or response in bytes
- * @param timeoutMillis the timeout of a response; a stream that is idle for so long is reset
- * @param maxPending how many requests of one stream are handled in parallel; then backpressure
- *     stops the peer
- */
+/// Options of a request-response protocol.
+///
+/// @param prefix the encoding of the length prefix
+/// @param maxLength the longest request or response in bytes
+/// @param timeoutMillis the timeout of a response; a stream that is idle for so long is reset
+/// @param maxPending how many requests of one stream are handled in parallel; then backpressure
+///   stops the peer
 public record RequestOptions(Prefix prefix, int maxLength, long timeoutMillis, int maxPending) {
 
   public static final RequestOptions DEFAULT =

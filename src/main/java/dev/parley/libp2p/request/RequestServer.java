@@ -12,14 +12,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles the requests of one stream: several in parallel, with responses in order. */
+/// Handles the requests of one stream: several in parallel, with responses in order.
 final class RequestServer {
 
   private static final Logger LOG = LoggerFactory.getLogger(RequestServer.class);
 
-  /**
-   * The size below which a message is not charged to the budget, since a stream holds only a few.
-   */
+  /// The size below which a message is not charged to the budget, since a stream holds only a few.
   private static final int MIN_COUNTED = 4 << 10;
 
   private final Stream stream;
@@ -32,7 +30,7 @@ final class RequestServer {
   @LateInit private Loop.Timer timer;
   private long lastProgress;
 
-  /** The bytes of requests that wait for their response, and of responses that are not sent. */
+  /// The bytes of requests that wait for their response, and of responses that are not sent.
   private int held;
 
   private boolean ended;
@@ -51,7 +49,7 @@ final class RequestServer {
     this.answers = answers;
   }
 
-  /** Starts to read; the future completes when the stream has closed. */
+  /// Starts to read; the future completes when the stream has closed.
   Future<Void> start() {
     lastProgress = loop.now();
     timer = loop.schedule(options.timeoutMillis(), this::check);
@@ -114,7 +112,7 @@ final class RequestServer {
     }
   }
 
-  /** Sends the responses that are next in order, and reads on if the limit allows. */
+  /// Sends the responses that are next in order, and reads on if the limit allows.
   private void progress() {
     lastProgress = loop.now();
     while (!closed && !stream.writeQueueFull() && isNextReady()) {

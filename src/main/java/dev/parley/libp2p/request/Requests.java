@@ -12,27 +12,25 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.function.Function;
 
-/** A request-response protocol on streams. */
+/// A request-response protocol on streams.
 public final class Requests {
 
   private Requests() {}
 
-  /** Sends a request to a peer on its own stream. */
+  /// Sends a request to a peer on its own stream.
   public static Future<Buffer> request(
       Host host, PeerId peer, String protocol, Buffer request, RequestOptions options) {
     return new RequestCall(host.loop(), request, options).on(host.open(peer, protocol));
   }
 
-  /** Sends a request on its own stream of one connection, which may be that of a {@link Guest}. */
+  /// Sends a request on its own stream of one connection, which may be that of a [Guest].
   public static Future<Buffer> request(
       Loop loop, Connection connection, String protocol, Buffer request, RequestOptions options) {
     return new RequestCall(loop, request, options).on(connection.open(List.of(protocol)));
   }
 
-  /**
-   * Handles the requests of peers; responses keep the order of a stream's requests. A failed future
-   * resets the stream.
-   */
+  /// Handles the requests of peers; responses keep the order of a stream's requests. A failed
+  /// future resets the stream.
   public static void serve(
       Host host,
       String protocol,
@@ -44,12 +42,10 @@ public final class Requests {
         protocol, limits, stream -> answer(stream, host.loop(), options, unbounded, answers));
   }
 
-  /**
-   * Handles the requests of one stream, for protocols that keep state between requests. The future
-   * completes when the stream has closed.
-   *
-   * @param budget the shared memory for requests and unsent responses
-   */
+  /// Handles the requests of one stream, for protocols that keep state between requests. The future
+  /// completes when the stream has closed.
+  ///
+  /// @param budget the shared memory for requests and unsent responses
   public static Future<Void> answer(
       Stream stream,
       Loop loop,

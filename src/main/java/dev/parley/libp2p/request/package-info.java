@@ -1,4 +1,4 @@
-/** Request-response protocols with length-prefixed messages. */
+/// Request-response protocols with length-prefixed messages.
 @NullMarked
 package dev.parley.libp2p.request;
 

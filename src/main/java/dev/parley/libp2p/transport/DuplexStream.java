@@ -14,19 +14,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A Vert.x stream over a duplex with a negotiated protocol. Bytes that have already arrived are
- * delivered inside {@link #handler}, {@link #resume} or {@link #fetch}; without a handler they wait
- * in the duplex, and backpressure stops the other side.
- */
+/// A Vert.x stream over a duplex with a negotiated protocol. Bytes that have already arrived are
+/// delivered inside [#handler], [#resume] or [#fetch]; without a handler they wait in the duplex,
+/// and backpressure stops the other side.
 public final class DuplexStream implements Stream {
 
   private static final Logger LOG = LoggerFactory.getLogger(DuplexStream.class);
 
-  /**
-   * The maximum chunk passed to a handler. It is small, since a paused handler retains its chunk
-   * outside any budget.
-   */
+  /// The maximum chunk passed to a handler. It is small, since a paused handler retains its chunk
+  /// outside any budget.
   private static final int PIECE = 8 << 10;
 
   private final Duplex duplex;
@@ -40,7 +36,7 @@ public final class DuplexStream implements Stream {
   private @Nullable Handler<Void> drainHandler;
   private long demand = Long.MAX_VALUE;
 
-  /** Completes when the duplex is writable again. All waiting writes share this promise. */
+  /// Completes when the duplex is writable again. All waiting writes share this promise.
   private @Nullable Promise<Void> room;
 
   private boolean remoteEnded;
@@ -102,13 +98,13 @@ public final class DuplexStream implements Stream {
     duplex.close(new Libp2pException(Reason.RESET, "the stream was reset on this side"));
   }
 
-  /** Whether the other side, or the connection, applies backpressure. */
+  /// Whether the other side, or the connection, applies backpressure.
   @Override
   public boolean writeQueueFull() {
     return duplex.isFull();
   }
 
-  /** Has no effect: the duplex sets its own limit. */
+  /// Has no effect: the duplex sets its own limit.
   @Override
   public Stream setWriteQueueMaxSize(int maxSize) {
     return this;
@@ -240,7 +236,7 @@ public final class DuplexStream implements Stream {
     callHandler(closeHandler, why);
   }
 
-  /** Resets the stream if its handler throws; other streams continue. */
+  /// Resets the stream if its handler throws; other streams continue.
   private <T> void callHandler(@Nullable Handler<T> handler, @Nullable T what) {
     if (handler == null) {
       return;

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A decorator: forwards all calls to another duplex unless they are overridden. */
+/// A decorator: forwards all calls to another duplex unless they are overridden.
 public interface ForwardingDuplex extends Duplex {
 
   Duplex duplex();

@@ -1,4 +1,4 @@
-/** The abstractions that transports, security protocols and multiplexers implement. */
+/// The abstractions that transports, security protocols and multiplexers implement.
 @NullMarked
 package dev.parley.libp2p.transport;
 

@@ -6,19 +6,17 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/**
- * A streaming protobuf reader: reads a message field by field, without building a tree. The caller
- * bounds what it accepts, so a message never costs more memory than its bytes.
- *
- * <pre>
- * while (reader.next()) {
- *   switch (reader.field()) {
- *     case 1 -&gt; key = reader.bytes(64);
- *     default -&gt; reader.skip();
- *   }
- * }
- * </pre>
- */
+/// A streaming protobuf reader: reads a message field by field, without building a tree. The caller
+/// bounds what it accepts, so a message never costs more memory than its bytes.
+///
+/// ```
+/// while (reader.next()) {
+///   switch (reader.field()) {
+///     case 1 -> key = reader.bytes(64);
+///     default -> reader.skip();
+///   }
+/// }
+/// ```
 public final class ProtoReader {
 
   private static final int VARINT = 0;
@@ -42,7 +40,7 @@ public final class ProtoReader {
     this.end = to;
   }
 
-  /** Moves to the next field; false at the end of the message. */
+  /// Moves to the next field; false at the end of the message.
   public boolean next() {
     if (position == end) {
       return false;
@@ -60,7 +58,7 @@ public final class ProtoReader {
     return field;
   }
 
-  /** Reads the current field as an unsigned 64-bit varint. */
+  /// Reads the current field as an unsigned 64-bit varint.
   public long number() {
     expect(VARINT);
     return varint();
@@ -70,7 +68,7 @@ public final class ProtoReader {
     return number() != 0;
   }
 
-  /** Reads a copy of the current field's bytes. */
+  /// Reads a copy of the current field's bytes.
   public byte[] bytes(int maxLength) {
     int length = length(maxLength);
     byte[] value = Arrays.copyOfRange(source, position, position + length);
@@ -78,19 +76,19 @@ public final class ProtoReader {
     return value;
   }
 
-  /** Skips the field's bytes and returns their number; they end at {@link #position()}. */
+  /// Skips the field's bytes and returns their number; they end at [#position()].
   public int pass(int maxLength) {
     int length = length(maxLength);
     position += length;
     return length;
   }
 
-  /** The index after the last byte that was read. */
+  /// The index after the last byte that was read.
   public int position() {
     return position;
   }
 
-  /** Reads the current field as UTF-8 text. */
+  /// Reads the current field as UTF-8 text.
   public String text(int maxLength) {
     int length = length(maxLength);
     ByteBuffer utf8 = ByteBuffer.wrap(source, position, length);
@@ -102,7 +100,7 @@ public final class ProtoReader {
     }
   }
 
-  /** Returns a reader for the current field as an embedded message. */
+  /// Returns a reader for the current field as an embedded message.
   public ProtoReader message(int maxLength) {
     int length = length(maxLength);
     ProtoReader inner = new ProtoReader(source, position, position + length);
@@ -110,7 +108,7 @@ public final class ProtoReader {
     return inner;
   }
 
-  /** Skips an unknown field. */
+  /// Skips an unknown field.
   public void skip() {
     switch (wireType) {
       case VARINT -> varint();

@@ -3,7 +3,7 @@ package dev.parley.libp2p.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Writes a protobuf message, field by field, in the order of the calls. */
+/// Writes a protobuf message, field by field, in the order of the calls.
 public final class ProtoWriter {
 
   private static final int VARINT = 0;
@@ -20,7 +20,7 @@ public final class ProtoWriter {
     target = new byte[expectedLength];
   }
 
-  /** Writes a number, also if it is zero; omitting zeros, as proto3 does, is up to the caller. */
+  /// Writes a number, also if it is zero; omitting zeros, as proto3 does, is up to the caller.
   public ProtoWriter number(int field, long value) {
     tag(field, VARINT);
     varint(value);
@@ -52,7 +52,7 @@ public final class ProtoWriter {
     return bytes(field, inner.target, 0, inner.length);
   }
 
-  /** Writes a varint without a tag, such as the length prefix of a frame. */
+  /// Writes a varint without a tag, such as the length prefix of a frame.
   public ProtoWriter varint(long value) {
     reserve(Varint.MAX_LENGTH);
     long rest = value;

@@ -3,12 +3,12 @@ package dev.parley.libp2p.wire;
 import dev.parley.base.MalformedException;
 import io.netty.buffer.ByteBuf;
 
-/** Unsigned varints (LEB128). */
+/// Unsigned varints (LEB128).
 public final class Varint {
 
   public static final int MAX_LENGTH = 10;
 
-  /** The result of {@link #tryRead} when more bytes are needed. */
+  /// The result of [#tryRead] when more bytes are needed.
   public static final long INCOMPLETE = -1;
 
   private Varint() {}
@@ -17,7 +17,7 @@ public final class Varint {
     return (63 - Long.numberOfLeadingZeros(value | 1)) / 7 + 1;
   }
 
-  /** Writes a number, taken as unsigned. */
+  /// Writes a number, taken as unsigned.
   public static void write(ByteBuf target, long value) {
     long rest = value;
     while ((rest & ~0x7fL) != 0) {
@@ -27,12 +27,10 @@ public final class Varint {
     target.writeByte((int) rest);
   }
 
-  /**
-   * Reads a number of at most {@code maxBytes} bytes, at most 9, so never a negative one.
-   *
-   * @return {@link #INCOMPLETE}, with nothing consumed, if the source ends inside the varint
-   * @throws MalformedException if the varint is longer, or longer than its value needs
-   */
+  /// Reads a number of at most `maxBytes` bytes, at most 9, so never a negative one.
+  ///
+  /// @return [#INCOMPLETE], with nothing consumed, if the source ends inside the varint
+  /// @throws MalformedException if the varint is longer, or longer than its value needs
   public static long tryRead(ByteBuf source, int maxBytes) {
     long value = 0;
     int start = source.readerIndex();

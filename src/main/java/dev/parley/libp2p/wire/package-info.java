@@ -1,4 +1,4 @@
-/** The encodings that libp2p's protocols share: varints, length-prefixed frames, protobuf. */
+/// The encodings that libp2p's protocols share: varints, length-prefixed frames, protobuf.
 @NullMarked
 package dev.parley.libp2p.wire;
 

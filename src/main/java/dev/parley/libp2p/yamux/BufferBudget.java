@@ -1,9 +1,7 @@
 package dev.parley.libp2p.yamux;
 
-/**
- * The memory budget for one yamux session's buffers. Enlarged receive windows may use half of it;
- * the other half is for the unread bytes of slow streams.
- */
+/// The memory budget for one yamux session's buffers. Enlarged receive windows may use half of it;
+/// the other half is for the unread bytes of slow streams.
 final class BufferBudget {
 
   private final long limit;
@@ -18,7 +16,7 @@ final class BufferBudget {
     this.host = host;
   }
 
-  /** Reserves memory for a larger window; false if there is too little. */
+  /// Reserves memory for a larger window; false if there is too little.
   boolean grow(int more) {
     if (grown + more > limit / 2 || !host.grow(more)) {
       return false;
@@ -41,7 +39,7 @@ final class BufferBudget {
     wasCrowded = wasCrowded || isCrowded();
   }
 
-  /** Whether the budget was exhausted and now has room again. */
+  /// Whether the budget was exhausted and now has room again.
   boolean hasRoomAgain() {
     if (!wasCrowded || unsent > limit / 4) {
       return false;
@@ -58,7 +56,7 @@ final class BufferBudget {
     return unsent > limit;
   }
 
-  /** Whether so much is unsent that backpressure applies to all writers of the session. */
+  /// Whether so much is unsent that backpressure applies to all writers of the session.
   boolean isCrowded() {
     return unsent > limit / 2;
   }

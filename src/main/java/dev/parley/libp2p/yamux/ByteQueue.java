@@ -5,21 +5,19 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A queue of bytes. Small buffers are merged, so many of them cost little more than their bytes;
- * large buffers are kept without copying.
- */
+/// A queue of bytes. Small buffers are merged, so many of them cost little more than their bytes;
+/// large buffers are kept without copying.
 final class ByteQueue {
 
-  /** Buffers up to this size are merged. */
+  /// Buffers up to this size are merged.
   private static final int SMALL = 4 << 10;
 
-  /** The largest merged buffer. */
+  /// The largest merged buffer.
   private static final int MAX_CHUNK = 64 << 10;
 
   private final ArrayDeque<ByteBuf> chunks = new ArrayDeque<>(2);
 
-  /** The last chunk, if it is a merged one with room for more. */
+  /// The last chunk, if it is a merged one with room for more.
   private @Nullable ByteBuf open;
 
   private long length;
@@ -28,9 +26,8 @@ final class ByteQueue {
     return length;
   }
 
-  /**
-   * Returns the retained memory: the queued bytes, plus the unused part of the first chunk's array.
-   */
+  /// Returns the retained memory: the queued bytes, plus the unused part of the first chunk's
+  /// array.
   long memory() {
     ByteBuf first = chunks.peek();
     return first == null ? 0 : length - first.readableBytes() + arrayLength(first);
@@ -44,7 +41,7 @@ final class ByteQueue {
     return length == 0;
   }
 
-  /** Adds a buffer and takes ownership of it. */
+  /// Adds a buffer and takes ownership of it.
   void add(ByteBuf bytes) {
     if (bytes.readableBytes() > SMALL && isMostOfItsArray(bytes)) {
       chunks.add(bytes);
@@ -56,10 +53,8 @@ final class ByteQueue {
     bytes.release();
   }
 
-  /**
-   * Whether keeping the buffer wastes little memory: a short slice would keep its whole array
-   * alive.
-   */
+  /// Whether keeping the buffer wastes little memory: a short slice would keep its whole array
+  /// alive.
   private static boolean isMostOfItsArray(ByteBuf bytes) {
     return bytes.hasArray() && bytes.readableBytes() >= bytes.array().length / 2;
   }
@@ -75,7 +70,7 @@ final class ByteQueue {
     }
   }
 
-  /** Moves the first bytes to the end of a buffer that has room for them. */
+  /// Moves the first bytes to the end of a buffer that has room for them.
   void moveTo(ByteBuf target, int count) {
     int left = count;
     while (left > 0) {
@@ -91,7 +86,7 @@ final class ByteQueue {
     copyShortRest();
   }
 
-  /** Copies a short remainder out of a large array, so that the array can be freed. */
+  /// Copies a short remainder out of a large array, so that the array can be freed.
   private void copyShortRest() {
     ByteBuf first = chunks.peek();
     if (first != null && first.readableBytes() <= MAX_CHUNK && arrayLength(first) > 2 * MAX_CHUNK) {
@@ -101,15 +96,12 @@ final class ByteQueue {
     }
   }
 
-  /**
-   * The first chunk; bytes read from it must be reported by {@link #taken}. The queue must not be
-   * empty.
-   */
+  /// The first chunk; bytes read from it must be reported by [#taken]. The queue must not be empty.
   ByteBuf first() {
     return chunks.peek();
   }
 
-  /** Removes bytes that were read from {@link #first}. */
+  /// Removes bytes that were read from [#first].
   void taken(int count) {
     length -= count;
     if (!chunks.peek().isReadable()) {
@@ -121,7 +113,7 @@ final class ByteQueue {
     return chunks.size() > 1;
   }
 
-  /** Merges the first two chunks, for a reader that needs more bytes at once. */
+  /// Merges the first two chunks, for a reader that needs more bytes at once.
   void joinFirst() {
     ByteBuf first = chunks.poll();
     ByteBuf second = chunks.poll();

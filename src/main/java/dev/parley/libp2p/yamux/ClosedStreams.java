@@ -5,10 +5,10 @@ import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
 import org.jspecify.annotations.Nullable;
 
-/** Resets streams that this side has closed and the other side never ends. */
+/// Resets streams that this side has closed and the other side never ends.
 final class ClosedStreams {
 
-  /** A stream is reset after one to two of these periods without progress. */
+  /// A stream is reset after one to two of these periods without progress.
   private static final long SWEEP_MILLIS = 10_000;
 
   private final Loop loop;
@@ -20,7 +20,7 @@ final class ClosedStreams {
     this.streams = streams;
   }
 
-  /** Starts the periodic sweep of half-closed streams, unless it is running. */
+  /// Starts the periodic sweep of half-closed streams, unless it is running.
   void begin() {
     if (timer == null) {
       timer = loop.schedule(SWEEP_MILLIS, this::sweep);

@@ -2,7 +2,7 @@ package dev.parley.libp2p.yamux;
 
 import io.netty.buffer.ByteBuf;
 
-/** The 12-byte frame header of yamux. */
+/// The 12-byte frame header of yamux.
 final class Frame {
 
   static final int HEADER_LENGTH = 12;
@@ -24,7 +24,7 @@ final class Frame {
 
   static final int INITIAL_WINDOW = 256 << 10;
 
-  /** The largest window, the same as in other implementations. */
+  /// The largest window, the same as in other implementations.
   static final int MAX_WINDOW = 16 << 20;
 
   private Frame() {}

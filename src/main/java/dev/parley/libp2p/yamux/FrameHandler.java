@@ -6,7 +6,7 @@ import dev.parley.libp2p.Libp2pException.Reason;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** Applies received frames to a session and its streams. */
+/// Applies received frames to a session and its streams.
 final class FrameHandler implements FrameReader.Target {
 
   private final YamuxSession session;
@@ -14,7 +14,7 @@ final class FrameHandler implements FrameReader.Target {
   private final Streams streams;
   private final KeepAlive heartbeat;
 
-  /** The stream of the current data frame; null if its body is skipped. */
+  /// The stream of the current data frame; null if its body is skipped.
   private @Nullable YamuxStream body;
 
   private boolean endsBehindBody;
@@ -93,7 +93,7 @@ final class FrameHandler implements FrameReader.Target {
     return session.isStopped();
   }
 
-  /** Applies the flags of a frame; returns its stream, or null if it doesn't exist any more. */
+  /// Applies the flags of a frame; returns its stream, or null if it doesn't exist any more.
   private @Nullable YamuxStream addressed(int flags, int id) {
     if ((flags & Frame.SYN) != 0) {
       acceptance.opened(id);

@@ -3,18 +3,16 @@ package dev.parley.libp2p.yamux;
 import dev.parley.base.MalformedException;
 import io.netty.buffer.ByteBuf;
 
-/**
- * Decodes frames from a byte stream. The body of a data frame is passed on in the pieces in which
- * it arrives, without buffering.
- */
+/// Decodes frames from a byte stream. The body of a data frame is passed on in the pieces in which
+/// it arrives, without buffering.
 final class FrameReader {
 
   interface Target {
 
-    /** A data frame begins; its body follows in pieces. */
+    /// A data frame begins; its body follows in pieces.
     void data(int flags, int stream, int length);
 
-    /** The next piece of the body; {@code left} is 0 for the last one. */
+    /// The next piece of the body; `left` is 0 for the last one.
     void body(ByteBuf piece, int left);
 
     void windowUpdate(int flags, int stream, long delta);
@@ -23,7 +21,7 @@ final class FrameReader {
 
     void goAway(int code);
 
-    /** Whether to pause decoding. */
+    /// Whether to pause decoding.
     boolean isStopped();
   }
 
@@ -38,11 +36,9 @@ final class FrameReader {
     return bodyLeft > 0;
   }
 
-  /**
-   * Reads frames until a header is incomplete, and leaves the rest.
-   *
-   * @throws MalformedException if there is an invalid frame
-   */
+  /// Reads frames until a header is incomplete, and leaves the rest.
+  ///
+  /// @throws MalformedException if there is an invalid frame
   void read(ByteBuf bytes) {
     while (!target.isStopped()) {
       if (bodyLeft > 0) {

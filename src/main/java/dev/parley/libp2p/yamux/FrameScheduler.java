@@ -6,30 +6,26 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
 
-/**
- * Decides the order of outgoing frames: ping responses first, then control frames of streams, then
- * data, one frame of each stream in turn (round robin). All frames of a loop turn are written
- * together.
- */
+/// Decides the order of outgoing frames: ping responses first, then control frames of streams, then
+/// data, one frame of each stream in turn (round robin). All frames of a loop turn are written
+/// together.
 final class FrameScheduler {
 
-  /** The largest payload of a Noise message. */
+  /// The largest payload of a Noise message.
   private static final int MAX_WRITE = 65_519;
 
   private static final int MAX_DATA = MAX_WRITE - 2 * Frame.HEADER_LENGTH;
 
-  /** The maximum control bytes per stream and write: a window update and a FIN. */
+  /// The maximum control bytes per stream and write: a window update and a FIN.
   private static final int MAX_CONTROL = 2 * Frame.HEADER_LENGTH;
 
-  /**
-   * The maximum number of queued bytes that are flushed before a stream's reset; more are dropped.
-   */
+  /// The maximum number of queued bytes that are flushed before a stream's reset; more are dropped.
   private static final int MAX_FINAL_BYTES = 4 << 10;
 
-  /** The number of bytes written before yielding the event loop. */
+  /// The number of bytes written before yielding the event loop.
   private static final int MAX_TURN = 256 << 10;
 
-  /** The bytes of unsent responses at which reading pauses. */
+  /// The bytes of unsent responses at which reading pauses.
   private static final int MAX_ANSWERS = 16 << 10;
 
   private final Duplex channel;
@@ -56,7 +52,7 @@ final class FrameScheduler {
     }
   }
 
-  /** Sends queued bytes before a reset, if they are few and the window allows it. */
+  /// Sends queued bytes before a reset, if they are few and the window allows it.
   void flushBeforeReset(YamuxStream stream) {
     int count = stream.outgoing().sendable(MAX_FINAL_BYTES);
     if (count > 0 && !stopped && stream.outgoing().waiting() == count) {
@@ -80,7 +76,7 @@ final class FrameScheduler {
     }
   }
 
-  /** Removes a closed stream from the queues. */
+  /// Removes a closed stream from the queues.
   void remove(YamuxStream stream) {
     if (stream.isUrgent) {
       stream.isUrgent = false;
@@ -92,7 +88,7 @@ final class FrameScheduler {
     }
   }
 
-  /** Whether too many responses are unsent, so that reading must stop. */
+  /// Whether too many responses are unsent, so that reading must stop.
   boolean isBacklogged() {
     return answers.readableBytes() >= MAX_ANSWERS;
   }
@@ -101,7 +97,7 @@ final class FrameScheduler {
     return answers.readableBytes();
   }
 
-  /** Delays writing until {@link #release}. */
+  /// Delays writing until [#release].
   void hold() {
     holding = true;
   }
@@ -130,14 +126,14 @@ final class FrameScheduler {
     flushed.run();
   }
 
-  /** Sends all frames, even if the channel is full. */
+  /// Sends all frames, even if the channel is full.
   void sendAll() {
     while (hasWork()) {
       write();
     }
   }
 
-  /** Sends GO_AWAY, the last frame of the session. */
+  /// Sends GO_AWAY, the last frame of the session.
   void sayGoodbye(int code) {
     stop();
     ByteBuf last = Unpooled.buffer(Frame.HEADER_LENGTH);
@@ -145,7 +141,7 @@ final class FrameScheduler {
     channel.write(last);
   }
 
-  /** Stops sending, and discards all queued frames. */
+  /// Stops sending, and discards all queued frames.
   void stop() {
     stopped = true;
     answers.clear();

@@ -5,12 +5,10 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/**
- * The memory budget for the unread and unsent bytes of all yamux sessions of a host. When it is
- * exceeded, the session that has held the most bytes for the longest has its fullest streams reset.
- * Size alone would penalize a fast transfer rather than many connections that never read. Confined
- * to the host's event loop.
- */
+/// The memory budget for the unread and unsent bytes of all yamux sessions of a host. When it is
+/// exceeded, the session that has held the most bytes for the longest has its fullest streams
+/// reset. Size alone would penalize a fast transfer rather than many connections that never read.
+/// Confined to the host's event loop.
 public final class HostBudget {
 
   private final long limit;
@@ -22,10 +20,8 @@ public final class HostBudget {
     this.limit = limit;
   }
 
-  /**
-   * Reserves memory for a larger window; false if there is too little. Grown windows may use half
-   * of the budget, and each step leaves as much for others as it takes.
-   */
+  /// Reserves memory for a larger window; false if there is too little. Grown windows may use half
+  /// of the budget, and each step leaves as much for others as it takes.
   boolean grow(int more) {
     if (grown + 2L * more > limit / 2) {
       return false;
@@ -38,7 +34,7 @@ public final class HostBudget {
     grown -= less;
   }
 
-  /** Resets streams until the limit is met. */
+  /// Resets streams until the limit is met.
   void enforce() {
     while (held > limit) {
       Collections.max(holders, Comparator.comparingDouble(Share::weight)).session.resetFullest();
@@ -49,13 +45,13 @@ public final class HostBudget {
     return new Share(session);
   }
 
-  /** One session's share of the host's buffer budget. */
+  /// One session's share of the host's buffer budget.
   final class Share {
 
     private final YamuxSession session;
     private long bytes;
 
-    /** When the session's buffers were last empty, or had turned over completely. */
+    /// When the session's buffers were last empty, or had turned over completely.
     private long since;
 
     private long passedOn;
@@ -76,7 +72,7 @@ public final class HostBudget {
       }
     }
 
-    /** Records progress: buffered bytes were read or sent. */
+    /// Records progress: buffered bytes were read or sent.
     void passedOn(int count) {
       passedOn += count;
       if (passedOn >= bytes) {

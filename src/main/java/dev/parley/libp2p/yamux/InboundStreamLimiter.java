@@ -9,13 +9,11 @@ import dev.parley.libp2p.transport.Duplex;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Accepts or refuses inbound streams, and limits how many may be opened without being used. */
+/// Accepts or refuses inbound streams, and limits how many may be opened without being used.
 final class InboundStreamLimiter {
 
-  /**
-   * The burst size for wasted streams (reset, refused or unused). An honest peer in trouble causes
-   * hundreds at once and then stops; a peer that never stops is an attacker.
-   */
+  /// The burst size for wasted streams (reset, refused or unused). An honest peer in trouble causes
+  /// hundreds at once and then stops; a peer that never stops is an attacker.
   private static final int WASTED_AT_ONCE = 1_000;
 
   private static final int WASTED_PER_SECOND = 100;
@@ -43,7 +41,7 @@ final class InboundStreamLimiter {
     this.handler = handler;
   }
 
-  /** Stops accepting streams, after the peer has sent GO_AWAY. */
+  /// Stops accepting streams, after the peer has sent GO_AWAY.
   void end() {
     over = true;
   }
@@ -72,7 +70,7 @@ final class InboundStreamLimiter {
     session.guard(() -> requireNonNull(handler).accept(stream), stream);
   }
 
-  /** Counts a removed stream as wasted if it was reset or never used. */
+  /// Counts a removed stream as wasted if it was reset or never used.
   void removed(YamuxStream stream, boolean reset) {
     if (!stream.isOpened() && (reset || !stream.incoming().sawBytes())) {
       countWasted();

@@ -7,13 +7,13 @@ import dev.parley.base.TokenBucket;
 import dev.parley.libp2p.Loop;
 import org.jspecify.annotations.Nullable;
 
-/** Sends pings to measure the round trip and to detect a dead connection. */
+/// Sends pings to measure the round trip and to detect a dead connection.
 final class KeepAlive {
 
-  /** A peer that sends data but no ping responses is considered dead after this many timeouts. */
+  /// A peer that sends data but no ping responses is considered dead after this many timeouts.
   private static final int MAX_TIMEOUT_FACTOR = 4;
 
-  /** The rate limit on a peer's pings, far above what measuring the round trip needs. */
+  /// The rate limit on a peer's pings, far above what measuring the round trip needs.
   private static final int PINGS_PER_SECOND = 100;
 
   private static final int PINGS_AT_ONCE = 1_000;
@@ -53,7 +53,7 @@ final class KeepAlive {
     }
   }
 
-  /** Records inbound data as a sign of life. */
+  /// Records inbound data as a sign of life.
   void touch() {
     lastReceivedAt = loop.now();
   }
@@ -87,10 +87,8 @@ final class KeepAlive {
     timer = loop.schedule(options.pingTimeoutMillis(), this::check);
   }
 
-  /**
-   * Checks the ping timeout. Inbound data extends it, since on a slow connection the pong may be
-   * queued behind data.
-   */
+  /// Checks the ping timeout. Inbound data extends it, since on a slow connection the pong may be
+  /// queued behind data.
   private void check() {
     long now = loop.now();
     long silent = now - Math.max(sentAt, lastReceivedAt);

@@ -6,10 +6,10 @@ import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The receiving side of a stream: its window, its buffer and its reader. */
+/// The receiving side of a stream: its window, its buffer and its reader.
 final class StreamInput {
 
-  /** A window that is used up within this many round trips is enlarged. */
+  /// A window that is used up within this many round trips is enlarged.
   private static final int FAST_ROUND_TRIPS = 4;
 
   private final YamuxStream stream;
@@ -38,7 +38,7 @@ final class StreamInput {
     this.returnedAt = session.now();
   }
 
-  /** Counts the bytes of a new frame; false if they exceed the window. */
+  /// Counts the bytes of a new frame; false if they exceed the window.
   boolean allows(int length) {
     allowed -= length;
     return allowed >= 0;
@@ -48,7 +48,7 @@ final class StreamInput {
     return ended;
   }
 
-  /** Whether the stream has ended and all bytes were read. */
+  /// Whether the stream has ended and all bytes were read.
   boolean isFinished() {
     return ended && kept.isEmpty();
   }
@@ -61,7 +61,7 @@ final class StreamInput {
     return kept.length();
   }
 
-  /** Returns the unread bytes charged to the host's memory budget. */
+  /// Returns the unread bytes charged to the host's memory budget.
   long counted() {
     return kept.memory();
   }
@@ -112,7 +112,7 @@ final class StreamInput {
     deliver();
   }
 
-  /** Drops all buffered and future bytes. */
+  /// Drops all buffered and future bytes.
   void discard() {
     discarding = true;
     if (!offering) {
@@ -120,13 +120,13 @@ final class StreamInput {
     }
   }
 
-  /** Releases the memory of a grown window. */
+  /// Releases the memory of a grown window.
   void release() {
     memory.shrink(window - Frame.INITIAL_WINDOW);
     window = Frame.INITIAL_WINDOW;
   }
 
-  /** Returns the credit to grant in the next window update. */
+  /// Returns the credit to grant in the next window update.
   int takeUpdate() {
     if (ended || discarding) {
       return 0;
@@ -174,7 +174,7 @@ final class StreamInput {
     notifyEnd(stuck);
   }
 
-  /** Reports the end after the last byte, or if the reader is stuck at an incomplete message. */
+  /// Reports the end after the last byte, or if the reader is stuck at an incomplete message.
   private void notifyEnd(boolean stuck) {
     if (!ended || !kept.isEmpty() && !stuck) {
       return;
@@ -186,7 +186,7 @@ final class StreamInput {
     stream.checkFinished();
   }
 
-  /** Offers bytes to the reader; returns how many it read. */
+  /// Offers bytes to the reader; returns how many it read.
   private int offer(ByteBuf bytes) {
     int before = bytes.readableBytes();
     offering = true;

@@ -3,22 +3,20 @@ package dev.parley.libp2p.yamux;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** The sending side of a stream: its queue and the window of the other side. */
+/// The sending side of a stream: its queue and the window of the other side.
 final class StreamOutput {
 
-  /** The queued bytes above which a stream applies backpressure to its writer. */
+  /// The queued bytes above which a stream applies backpressure to its writer.
   private static final int HIGH_WATER = 128 << 10;
 
   private static final int LOW_WATER = HIGH_WATER / 2;
 
-  /**
-   * The cap on a stream's charge to the host's budget, so that a few large messages to slow readers
-   * do not exhaust it. The writer must bound such messages itself, since it knows their size in
-   * advance.
-   */
+  /// The cap on a stream's charge to the host's budget, so that a few large messages to slow
+  /// readers do not exhaust it. The writer must bound such messages itself, since it knows their
+  /// size in advance.
   private static final int MAX_COUNTED = 512 << 10;
 
-  /** The cap on the send window, which prevents an overflow. */
+  /// The cap on the send window, which prevents an overflow.
   private static final long MAX_CREDIT = Long.MAX_VALUE / 2;
 
   private final YamuxStream stream;
@@ -39,7 +37,7 @@ final class StreamOutput {
     this.started = started;
   }
 
-  /** Queues bytes; false if the writer has ignored backpressure for too long. */
+  /// Queues bytes; false if the writer has ignored backpressure for too long.
   boolean write(ByteBuf bytes) {
     if (ended || !bytes.isReadable()) {
       bytes.release();
@@ -84,7 +82,7 @@ final class StreamOutput {
     wake();
   }
 
-  /** Enables sending, once the stream has been announced to the peer. */
+  /// Enables sending, once the stream has been announced to the peer.
   void start() {
     started = true;
     wake();
@@ -98,12 +96,12 @@ final class StreamOutput {
     return waiting.length();
   }
 
-  /** Returns the unsent bytes charged to the host's memory budget. */
+  /// Returns the unsent bytes charged to the host's memory budget.
   long counted() {
     return Math.min(waiting.memory(), MAX_COUNTED);
   }
 
-  /** Returns the payload size of the next data frame, within the send window. */
+  /// Returns the payload size of the next data frame, within the send window.
   int sendable(int most) {
     return started ? (int) Math.min(Math.min(waiting.length(), credit), most) : 0;
   }
@@ -116,7 +114,7 @@ final class StreamOutput {
     stream.recount(count);
   }
 
-  /** Writes the FIN if all data was sent. */
+  /// Writes the FIN if all data was sent.
   void sendEnd(ByteBuf target) {
     if (started && ended && !endIsSent && waiting.isEmpty()) {
       endIsSent = true;

@@ -7,10 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The streams of a session by id, and outbound ones that wait to be announced. */
+/// The streams of a session by id, and outbound ones that wait to be announced.
 final class Streams {
 
-  /** The maximum number of unacknowledged outbound streams; more are announced as ACKs arrive. */
+  /// The maximum number of unacknowledged outbound streams; more are announced as ACKs arrive.
   private static final int ACCEPT_BACKLOG = 256;
 
   private final YamuxOptions options;
@@ -41,7 +41,7 @@ final class Streams {
     return stream != null && stream.outgoing().isStarted() ? stream : null;
   }
 
-  /** Adds a stream and announces it. An outbound one waits while too many are unacknowledged. */
+  /// Adds a stream and announces it. An outbound one waits while too many are unacknowledged.
   void add(YamuxStream stream) {
     byId.put(stream.id(), stream);
     if (stream.isOpened()) {
@@ -68,14 +68,14 @@ final class Streams {
     }
   }
 
-  /** A copy of all streams, sorted by id. */
+  /// A copy of all streams, sorted by id.
   List<YamuxStream> all() {
     List<YamuxStream> all = new ArrayList<>(byId.values());
     all.sort(Comparator.comparingInt(YamuxStream::id));
     return all;
   }
 
-  /** The stream with the most unread bytes. */
+  /// The stream with the most unread bytes.
   @Nullable YamuxStream leastRead() {
     YamuxStream least = null;
     long most = 0;

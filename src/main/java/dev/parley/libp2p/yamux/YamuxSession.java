@@ -13,16 +13,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A yamux session, which multiplexes streams over one channel. Confined to the host's event loop.
- */
+/// A yamux session, which multiplexes streams over one channel. Confined to the host's event loop.
 public final class YamuxSession {
 
   public static final String PROTOCOL = "/yamux/1.0.0";
 
   private static final Logger LOG = LoggerFactory.getLogger(YamuxSession.class);
 
-  /** How long open streams may continue after the other side has sent GO_AWAY. */
+  /// How long open streams may continue after the other side has sent GO_AWAY.
   private static final long GOODBYE_MILLIS = 30_000;
 
   private final Duplex channel;
@@ -45,12 +43,12 @@ public final class YamuxSession {
   private boolean told;
   private @Nullable Throwable cause;
 
-  /** A session that shares no budget with others. */
+  /// A session that shares no budget with others.
   public YamuxSession(Duplex channel, boolean initiator, Loop loop, YamuxOptions options) {
     this(channel, initiator, loop, options, new HostBudget(Long.MAX_VALUE));
   }
 
-  /** Takes ownership of a channel; reading begins in the next loop turn. */
+  /// Takes ownership of a channel; reading begins in the next loop turn.
   public YamuxSession(
       Duplex channel, boolean initiator, Loop loop, YamuxOptions options, HostBudget host) {
     this.channel = channel;
@@ -72,12 +70,10 @@ public final class YamuxSession {
     loop.execute(this::start);
   }
 
-  /**
-   * Opens a stream.
-   *
-   * @throws Libp2pException LIMIT if there are too many streams, CLOSED if the session is closed or
-   *     closing
-   */
+  /// Opens a stream.
+  ///
+  /// @throws Libp2pException LIMIT if there are too many streams, CLOSED if the session is closed
+  ///   or closing
   public Duplex open() {
     if (closed || inboundLimiter.isOver()) {
       throw new Libp2pException(Reason.CLOSED, "the connection is closed");
@@ -91,15 +87,13 @@ public final class YamuxSession {
     return stream;
   }
 
-  /** Sets the handler of inbound streams. Without a handler they are refused. */
+  /// Sets the handler of inbound streams. Without a handler they are refused.
   public void streamHandler(Consumer<Duplex> handler) {
     inboundLimiter.handler(handler);
   }
 
-  /**
-   * Called once, in its own loop turn, when the session has ended; the cause is null after an
-   * orderly end.
-   */
+  /// Called once, in its own loop turn, when the session has ended; the cause is null after an
+  /// orderly end.
   public void closeHandler(Consumer<@Nullable Throwable> handler) {
     closeHandler = handler;
     if (closed) {
@@ -107,7 +101,7 @@ public final class YamuxSession {
     }
   }
 
-  /** Sends GO_AWAY, ends every stream and closes the channel; a null cause is an orderly end. */
+  /// Sends GO_AWAY, ends every stream and closes the channel; a null cause is an orderly end.
   public void close(@Nullable Throwable why) {
     if (closed) {
       return;
@@ -119,17 +113,17 @@ public final class YamuxSession {
     over(why);
   }
 
-  /** The round trip as last measured, -1 before the first measurement. */
+  /// The round trip as last measured, -1 before the first measurement.
   public long roundTripMillis() {
     return keepAlive.roundTripMillis();
   }
 
-  /** The number of open streams in both directions. */
+  /// The number of open streams in both directions.
   public int streamCount() {
     return streams.size();
   }
 
-  /** The buffered bytes of the session in both directions. */
+  /// The buffered bytes of the session in both directions.
   public long bufferedBytes() {
     return memory.held() + sender.unsentAnswers();
   }
@@ -171,7 +165,7 @@ public final class YamuxSession {
     }
   }
 
-  /** Whether reading is paused because the other side doesn't read its responses. */
+  /// Whether reading is paused because the other side doesn't read its responses.
   boolean isStopped() {
     if (!closed && reading && sender.isBacklogged()) {
       sender.flush();
@@ -214,7 +208,7 @@ public final class YamuxSession {
     }
   }
 
-  /** Closes the session once the last stream has finished after a GO_AWAY. */
+  /// Closes the session once the last stream has finished after a GO_AWAY.
   private void closeWhenIdle() {
     if (inboundLimiter.isOver() && streams.size() == 0) {
       loop.execute(() -> {
@@ -237,7 +231,7 @@ public final class YamuxSession {
     close(new Libp2pException(Reason.VIOLATION, message));
   }
 
-  /** Resets the slowest streams until the memory limits of the session and the host are met. */
+  /// Resets the slowest streams until the memory limits of the session and the host are met.
   void checkMemory() {
     YamuxStream least;
     while (memory.isUnreadOver() && (least = streams.leastRead()) != null) {
@@ -251,7 +245,7 @@ public final class YamuxSession {
         .abort(new Libp2pException(Reason.LIMIT, "the buffers of the host are full"));
   }
 
-  /** Starts the timeout for a stream that this side has closed, but the peer has not. */
+  /// Starts the timeout for a stream that this side has closed, but the peer has not.
   void onHalfClosed() {
     if (!closed) {
       closedStreams.begin();
@@ -293,7 +287,7 @@ public final class YamuxSession {
     }
   }
 
-  /** Runs a user's handler; an exception resets its stream only. */
+  /// Runs a user's handler; an exception resets its stream only.
   void guard(Runnable task, YamuxStream stream) {
     try {
       task.run();

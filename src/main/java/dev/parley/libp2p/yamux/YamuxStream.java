@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A stream of a yamux session. */
+/// A stream of a yamux session.
 final class YamuxStream implements Duplex {
 
   private final YamuxSession session;
@@ -21,18 +21,18 @@ final class YamuxStream implements Duplex {
   private boolean closed;
   private boolean told;
 
-  /** The bytes that are counted against the host's budget. */
+  /// The bytes that are counted against the host's budget.
   private long counted;
 
-  /** Whether the next control frame opens or acknowledges the stream. */
+  /// Whether the next control frame opens or acknowledges the stream.
   private boolean introduced;
 
   private boolean acknowledged;
 
-  /** Whether something was sent since the last {@link #takeActivity}. */
+  /// Whether something was sent since the last [#takeActivity].
   private boolean hadActivity = true;
 
-  /** Whether the stream is in the frame scheduler's control queue, and in its data queue. */
+  /// Whether the stream is in the frame scheduler's control queue, and in its data queue.
   boolean isUrgent;
 
   boolean isReady;
@@ -49,7 +49,7 @@ final class YamuxStream implements Duplex {
     return id;
   }
 
-  /** Whether this side opened the stream. */
+  /// Whether this side opened the stream.
   boolean isOpened() {
     return opened;
   }
@@ -78,7 +78,7 @@ final class YamuxStream implements Duplex {
     return counted;
   }
 
-  /** Updates the host's budget after a buffer has changed, and some bytes were read or sent. */
+  /// Updates the host's budget after a buffer has changed, and some bytes were read or sent.
   void recount(int passedOn) {
     long before = counted;
     counted = closed ? 0 : incoming.counted() + outgoing.counted();
@@ -86,7 +86,7 @@ final class YamuxStream implements Duplex {
     session.share().passedOn(passedOn);
   }
 
-  /** Writes control frames: SYN, ACK, window update and FIN. */
+  /// Writes control frames: SYN, ACK, window update and FIN.
   void sendControl(ByteBuf target) {
     int flags = introduced ? 0 : opened ? Frame.SYN : Frame.ACK;
     introduced = true;
@@ -111,7 +111,7 @@ final class YamuxStream implements Duplex {
     checkFinished();
   }
 
-  /** Removes the stream when both directions have ended. */
+  /// Removes the stream when both directions have ended.
   void checkFinished() {
     if (closed || !outgoing.isFinished()) {
       return;
@@ -125,7 +125,7 @@ final class YamuxStream implements Duplex {
     }
   }
 
-  /** Removes the stream without sending anything. */
+  /// Removes the stream without sending anything.
   void finish(@Nullable Throwable why) {
     if (closed) {
       return;
@@ -142,7 +142,7 @@ final class YamuxStream implements Duplex {
     notifyClosed();
   }
 
-  /** Resets and removes the stream. */
+  /// Resets and removes the stream.
   void abort(Throwable why) {
     if (closed) {
       return;
@@ -157,7 +157,7 @@ final class YamuxStream implements Duplex {
     return closing && !closed;
   }
 
-  /** Whether anything was sent since the last call. */
+  /// Whether anything was sent since the last call.
   boolean takeActivity() {
     boolean was = hadActivity;
     hadActivity = false;

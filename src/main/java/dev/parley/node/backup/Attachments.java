@@ -13,21 +13,19 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The attachments in a backup. There may be millions, so they are not in the {@link Manifest}, but
- * in {@code files.txt}: a line for each, with its name and the size of its pieces. They need no
- * checksums, since their names are hashes of their content.
- *
- * @param bytes the size of all pieces
- * @param sha256 of {@code files.txt}; empty if the backup has no files
- */
+/// The attachments in a backup. There may be millions, so they are not in the [Manifest], but in
+/// `files.txt`: a line for each, with its name and the size of its pieces. They need no checksums,
+/// since their names are hashes of their content.
+///
+/// @param bytes the size of all pieces
+/// @param sha256 of `files.txt`; empty if the backup has no files
 public record Attachments(long count, long bytes, String sha256) {
 
   public static final Attachments NONE = new Attachments(0, 0, "");
 
   private static final Pattern LINE = Pattern.compile("(\\S+) (\\d{1,10})");
 
-  /** One entry of the attachment index {@code files.txt}. */
+  /// One entry of the attachment index `files.txt`.
   record Listed(FileRef ref, long bytes) {
 
     String line() {
@@ -38,7 +36,7 @@ public record Attachments(long count, long bytes, String sha256) {
       return FileDirectory.in(Backup.data(backup.folder())).file(ref);
     }
 
-    /** Fails unless the backup contains all bytes that this index entry lists. */
+    /// Fails unless the backup contains all bytes that this index entry lists.
     void require(Backup backup, FileCheck found) {
       String place = "data/" + FileDirectory.pathInData(ref);
       if (found.problem() != null) {
@@ -67,7 +65,7 @@ public record Attachments(long count, long bytes, String sha256) {
     return folder.resolve("files.txt");
   }
 
-  /** Visits the lines of the index. Throws {@link BackupException} if that is damaged. */
+  /// Visits the lines of the index. Throws [BackupException] if that is damaged.
   void forEach(Backup backup, Visitor visitor) throws IOException {
     if (count == 0) {
       return;
@@ -94,7 +92,7 @@ public record Attachments(long count, long bytes, String sha256) {
     }
   }
 
-  /** Copies the intact pieces of a file into a new one, and syncs that. */
+  /// Copies the intact pieces of a file into a new one, and syncs that.
   static FileCheck copy(Path from, FileRef ref, Path to, Transfer transfer) throws IOException {
     try (FileChannel out = PrivateFiles.create(to)) {
       FileCheck found = FileCheck.copy(from, ref, out, transfer::advance);

@@ -20,10 +20,8 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Copies the attachments, which a node may be writing and deleting. It copies only pieces that
- * match their list, and shares a file with the previous backup if that has all its pieces.
- */
+/// Copies the attachments, which a node may be writing and deleting. It copies only pieces that
+/// match their list, and shares a file with the previous backup if that has all its pieces.
 final class AttachmentsBackup {
 
   private final FileDirectory source;
@@ -55,7 +53,7 @@ final class AttachmentsBackup {
     this.notes = notes;
   }
 
-  /** The size of the pieces that are not shared with the previous backup. */
+  /// The size of the pieces that are not shared with the previous backup.
   long newBytes() {
     return newBytes;
   }
@@ -93,9 +91,7 @@ final class AttachmentsBackup {
     return shared != null ? shared : copy(ref, claimed);
   }
 
-  /**
-   * Hard-links an attachment from the previous backup; returns null if it must be copied instead.
-   */
+  /// Hard-links an attachment from the previous backup; returns null if it must be copied instead.
   private @Nullable FileCheck share(FileRef ref, FileCheck claimed) throws IOException {
     Path earlier = requireNonNull(previous).file(ref);
     FileCheck found;

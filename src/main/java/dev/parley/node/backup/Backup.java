@@ -14,11 +14,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The folder of a finished backup, such as {@code 0012_2026-03-01T02-00-00Z}. It holds the {@link
- * Manifest} and, in {@code data}, a complete data directory. Backups are ordered by their numbers,
- * because the clock may be set back.
- */
+/// The folder of a finished backup, such as `0012_2026-03-01T02-00-00Z`. It holds the [Manifest]
+/// and, in `data`, a complete data directory. Backups are ordered by their numbers, because the
+/// clock may be set back.
 public record Backup(Path folder, int number) {
 
   private static final Pattern NAME =
@@ -26,7 +24,7 @@ public record Backup(Path folder, int number) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** Parses a backup folder's name; empty if the folder is not a backup. */
+  /// Parses a backup folder's name; empty if the folder is not a backup.
   public static Optional<Backup> at(Path folder) {
     Matcher name = NAME.matcher(String.valueOf(folder.getFileName()));
     return name.matches()
@@ -52,7 +50,7 @@ public record Backup(Path folder, int number) {
     return data(folder).resolve(entry.path());
   }
 
-  /** Reads the manifest. Throws {@link BackupException} if it is corrupt or unreadable. */
+  /// Reads the manifest. Throws [BackupException] if it is corrupt or unreadable.
   public Manifest manifest() {
     try {
       return Manifest.read(folder);
@@ -71,7 +69,7 @@ public record Backup(Path folder, int number) {
     }
   }
 
-  /** Fails unless a file's size and checksum match its manifest entry. */
+  /// Fails unless a file's size and checksum match its manifest entry.
   void require(Entry entry, Transfer.Content found) {
     if (found.size() != entry.size()) {
       throw damaged(

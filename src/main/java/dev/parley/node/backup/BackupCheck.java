@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the files of backups with their checksums. A file that they share is read once. */
+/// Compares the files of backups with their checksums. A file that they share is read once.
 public final class BackupCheck {
 
   private final Map<Object, Content> known = new HashMap<>();
 
-  /** The attachments that were found intact, by their inodes. */
+  /// The attachments that were found intact, by their inodes.
   private final Map<Object, Listed> sound = new HashMap<>();
 
-  /** Verifies a backup, and returns one error message for each corrupt or missing file. */
+  /// Verifies a backup, and returns one error message for each corrupt or missing file.
   public List<String> problems(Backup backup, BackupProgress progress) {
     Manifest manifest;
     try {

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A directory with the backups of one node. Other files in it are left alone. */
+/// A directory with the backups of one node. Other files in it are left alone.
 public record BackupDirectory(Path path) {
 
-  /** The finished backups, oldest first. */
+  /// The finished backups, oldest first.
   public List<Backup> backups() {
     try {
       return Directories.list(path).stream()
@@ -27,7 +27,7 @@ public record BackupDirectory(Path path) {
     }
   }
 
-  /** The newest backup whose manifest can be read. */
+  /// The newest backup whose manifest can be read.
   Optional<Backup> newestReadable() {
     return newest(_ -> true);
   }
@@ -46,19 +46,15 @@ public record BackupDirectory(Path path) {
     return path.resolve(".parley-lock");
   }
 
-  /**
-   * Returns the staging folder, in which backups are written and deleted. All other folders are
-   * immutable.
-   */
+  /// Returns the staging folder, in which backups are written and deleted. All other folders are
+  /// immutable.
   Path unfinished() {
     return path.resolve(".parley-unfinished");
   }
 
-  /**
-   * Deletes all but the newest backups, and returns the names of the deleted ones. A folder without
-   * an intact manifest does not count as a kept backup. Nor does an interim backup, which stays
-   * only while it is the newest.
-   */
+  /// Deletes all but the newest backups, and returns the names of the deleted ones. A folder
+  /// without an intact manifest does not count as a kept backup. Nor does an interim backup, which
+  /// stays only while it is the newest.
   List<String> prune(int keep) throws IOException {
     List<Backup> backups = backups();
     Deque<Backup> outdated = new ArrayDeque<>();

@@ -4,7 +4,7 @@ import dev.parley.base.failure.FailureText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 
-/** A backup or a restore has failed. The message is for the operator. */
+/// A backup or a restore has failed. The message is for the operator.
 public class BackupException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -13,21 +13,19 @@ public class BackupException extends RuntimeException {
     super(message);
   }
 
-  /**
-   * @param action what failed, such as {@code cannot write to /backups}
-   */
+  /// @param action what failed, such as `cannot write to /backups`
   BackupException(String action, IOException cause) {
     super(action + ": " + describe(cause), cause);
   }
 
-  /** Formats an I/O error, with the file name if it is known. */
+  /// Formats an I/O error, with the file name if it is known.
   static String describe(IOException failure) {
     return failure instanceof FileSystemException named && named.getFile() != null
         ? named.getFile() + ": " + FailureText.of(failure)
         : FailureText.of(failure);
   }
 
-  /** A file of a backup is missing or has changed. */
+  /// A file of a backup is missing or has changed.
   public static final class Damaged extends BackupException {
 
     private static final long serialVersionUID = 1L;
@@ -37,7 +35,7 @@ public class BackupException extends RuntimeException {
     }
   }
 
-  /** Another backup is being written to the same directory. */
+  /// Another backup is being written to the same directory.
   static final class Busy extends BackupException {
 
     private static final long serialVersionUID = 1L;

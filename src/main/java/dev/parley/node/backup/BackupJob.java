@@ -26,29 +26,23 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes backups of a data directory. A backup gets its name only when it is complete, verified and
- * synced, and only then are older ones deleted.
- *
- * @param keyFile the node's key, which a backup always holds as {@code node.key}
- * @param minFreeDiskBytes the node's setting; a backup on the node's disk stays well above it
- */
+/// Makes backups of a data directory. A backup gets its name only when it is complete, verified and
+/// synced, and only then are older ones deleted.
+///
+/// @param keyFile the node's key, which a backup always holds as `node.key`
+/// @param minFreeDiskBytes the node's setting; a backup on the node's disk stays well above it
 public record BackupJob(
     Path data, Path keyFile, BackupDirectory target, long minFreeDiskBytes, InstantSource clock) {
 
-  /**
-   * A finished backup.
-   *
-   * @param newBytes the bytes that are not shared with the previous backup
-   * @param deleted the names of the pruned backups
-   * @param notes warnings for the operator
-   */
+  /// A finished backup.
+  ///
+  /// @param newBytes the bytes that are not shared with the previous backup
+  /// @param deleted the names of the pruned backups
+  /// @param notes warnings for the operator
   public record Result(
       Backup backup, Manifest manifest, long newBytes, List<String> deleted, List<String> notes) {}
 
-  /**
-   * Creates the backup directory, but not its parents: a missing parent may be an unmounted disk.
-   */
+  /// Creates the backup directory, but not its parents: a missing parent may be an unmounted disk.
   public void createTarget() {
     Path parent = target.path().toAbsolutePath().getParent();
     try {
@@ -62,14 +56,12 @@ public record BackupJob(
     }
   }
 
-  /** Makes a backup. Blocks; an interrupt of the thread ends it with a failure. */
+  /// Makes a backup. Blocks; an interrupt of the thread ends it with a failure.
   public Result run(int keep, BackupProgress progress) {
     return run(keep, false, progress);
   }
 
-  /**
-   * @param isInterim see {@link Manifest#isInterim}
-   */
+  /// @param isInterim see [Manifest#isInterim]
   Result run(int keep, boolean isInterim, BackupProgress progress) {
     try {
       String node = peerId();
@@ -89,7 +81,7 @@ public record BackupJob(
     }
   }
 
-  /** Notes that the target was copied to another machine, and returns its newest backup. */
+  /// Notes that the target was copied to another machine, and returns its newest backup.
   public Backup noteCopy() {
     String node = peerId();
     Backup newest =
@@ -169,10 +161,8 @@ public record BackupJob(
     }
   }
 
-  /**
-   * Returns the space that a backup must leave free. Disks of exactly the same size are treated as
-   * the same disk, which also covers subvolumes.
-   */
+  /// Returns the space that a backup must leave free. Disks of exactly the same size are treated as
+  /// the same disk, which also covers subvolumes.
   private long reserveBytes() {
     long disk = DiskSpace.total(NodeOptions.database(data));
     return disk == DiskSpace.total(target.path())
@@ -180,7 +170,7 @@ public record BackupJob(
         : 0;
   }
 
-  /** Copies everything except the attachments, and returns the attachments' directory. */
+  /// Copies everything except the attachments, and returns the attachments' directory.
   private @Nullable Path copyAll(UnfinishedBackup draft, Transfer transfer, List<String> notes)
       throws IOException {
     Path records = NodeOptions.database(data);
@@ -203,9 +193,7 @@ public record BackupJob(
     return others.attachments();
   }
 
-  /**
-   * Copies a plain file. No lock is needed, since the node replaces such files by atomic rename.
-   */
+  /// Copies a plain file. No lock is needed, since the node replaces such files by atomic rename.
   private static void copyIfPresent(String name, Path file, UnfinishedBackup draft)
       throws IOException {
     FileChannel opened;

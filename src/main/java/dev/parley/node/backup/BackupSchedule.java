@@ -23,12 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Makes a backup whenever the newest one is older than the interval, so the schedule survives
- * restarts. After a change of the roster it makes an interim backup, so that a restore does not let
- * a removed person in again. It has a thread of its own: a disk that hangs must not stop anything
- * else.
- */
+/// Makes a backup whenever the newest one is older than the interval, so the schedule survives
+/// restarts. After a change of the roster it makes an interim backup, so that a restore does not
+/// let a removed person in again. It has a thread of its own: a disk that hangs must not stop
+/// anything else.
 public final class BackupSchedule {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
@@ -37,10 +35,8 @@ public final class BackupSchedule {
   private static final Duration RETRY = Duration.ofMinutes(15);
   private static final long STOP_SECONDS = 5;
 
-  /**
-   * The cooldown before an interim backup, as a multiple of the last backup's duration, since each
-   * one reads all data.
-   */
+  /// The cooldown before an interim backup, as a multiple of the last backup's duration, since each
+  /// one reads all data.
   private static final int PAUSE_FACTOR = 10;
 
   private record RegularBackup(Path folder, Instant time) {}
@@ -58,17 +54,15 @@ public final class BackupSchedule {
 
   private final AtomicBoolean isRosterChanged = new AtomicBoolean();
 
-  /** The newest regular backup, cached so that the backup disk can spin down between runs. */
+  /// The newest regular backup, cached so that the backup disk can spin down between runs.
   private @Nullable RegularBackup newest;
 
   private @Nullable Instant failed;
   private @Nullable Instant ended;
   private Duration pause = Duration.ZERO;
 
-  /**
-   * @param isEmpty whether the node still awaits its initial sync. Backups are skipped until then,
-   *     since empty ones would displace complete ones
-   */
+  /// @param isEmpty whether the node still awaits its initial sync. Backups are skipped until then,
+  ///   since empty ones would displace complete ones
   public BackupSchedule(NodeOptions node, Warnings warnings, BooleanSupplier isEmpty) {
     this.isEmpty = isEmpty;
     this.options = node.backup();
@@ -87,7 +81,7 @@ public final class BackupSchedule {
     thread.scheduleWithFixedDelay(this::check, period, period, TimeUnit.MILLISECONDS);
   }
 
-  /** Ends a running backup, and waits a few seconds for that. */
+  /// Ends a running backup, and waits a few seconds for that.
   public @Nullable Void stop() throws InterruptedException {
     thread.shutdownNow();
     if (!thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
@@ -96,12 +90,12 @@ public final class BackupSchedule {
     return null;
   }
 
-  /** Requests an interim backup after a roster change. Thread-safe. */
+  /// Requests an interim backup after a roster change. Thread-safe.
   public void rosterChanged() {
     isRosterChanged.set(true);
   }
 
-  /** Makes a backup if one is due. */
+  /// Makes a backup if one is due.
   void check() {
     try {
       if (isEmpty.getAsBoolean() || !isDue()) {
@@ -138,7 +132,7 @@ public final class BackupSchedule {
         && Files.exists(newest.folder());
   }
 
-  /** Whether an interim backup is due: the roster has changed, or the last backup was deleted. */
+  /// Whether an interim backup is due: the roster has changed, or the last backup was deleted.
   private boolean needsInterim() {
     return !isWithin(ended, pause)
         && (isRosterChanged.get() || new RecoveryNotes(job.data()).isLastBackupDeleted());
@@ -176,7 +170,7 @@ public final class BackupSchedule {
     result.notes().forEach(note -> LOG.warn("backup: {}", note));
   }
 
-  /** Whether a time is recent. A future time is not, since it indicates a wrong clock. */
+  /// Whether a time is recent. A future time is not, since it indicates a wrong clock.
   private boolean isWithin(@Nullable Instant time, Duration age) {
     Instant now = job.clock().instant();
     return time != null && !time.isAfter(now) && now.isBefore(time.plus(age));

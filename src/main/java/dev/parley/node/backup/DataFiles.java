@@ -17,10 +17,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Selects the files of a data directory to back up. It uses an exclusion list, so that the files of
- * new features are included by default.
- */
+/// Selects the files of a data directory to back up. It uses an exclusion list, so that the files
+/// of new features are included by default.
 final class DataFiles {
 
   private static final Pattern LEFT_OUT =
@@ -51,9 +49,7 @@ final class DataFiles {
   private final List<String> notes;
   private @Nullable Path attachments;
 
-  /**
-   * @param notes receives a sentence for each link that is not followed
-   */
+  /// @param notes receives a sentence for each link that is not followed
   DataFiles(Path data, Path keyFile, List<String> notes) throws IOException {
     this.owner = Owner.of(data);
     this.notes = notes;
@@ -64,7 +60,7 @@ final class DataFiles {
     }
   }
 
-  /** The directories of the databases, by their paths in the backup. */
+  /// The directories of the databases, by their paths in the backup.
   Map<String, Path> databases() {
     return databases;
   }
@@ -73,7 +69,7 @@ final class DataFiles {
     return attachments;
   }
 
-  /** Returns the files outside the databases and attachments, by their paths in the backup. */
+  /// Returns the files outside the databases and attachments, by their paths in the backup.
   Map<String, Path> files() {
     return files;
   }

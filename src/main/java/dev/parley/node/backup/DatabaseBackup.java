@@ -13,10 +13,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Copies a database that may be in use. It copies the tables first, and takes the checkpoint last.
- * So only a few files are pinned, and only for a short time.
- */
+/// Copies a database that may be in use. It copies the tables first, and takes the checkpoint last.
+/// So only a few files are pinned, and only for a short time.
 final class DatabaseBackup {
 
   private static final int ATTEMPTS = 100;
@@ -26,7 +24,7 @@ final class DatabaseBackup {
   private final UnfinishedBackup draft;
   private final Transfer transfer;
 
-  /** The SST files already copied to the unfinished backup. */
+  /// The SST files already copied to the unfinished backup.
   private final Set<String> tables = new HashSet<>();
 
   DatabaseBackup(String name, Path directory, UnfinishedBackup draft, Transfer transfer) {
@@ -80,7 +78,7 @@ final class DatabaseBackup {
     }
   }
 
-  /** Adds a file to the progress total. A new SST file is read twice: to copy and to verify it. */
+  /// Adds a file to the progress total. A new SST file is read twice: to copy and to verify it.
   private void expect(Version file) {
     boolean isNewTable = file.isTable() && !draft.canShare(path(file.name()), file);
     transfer.expect(isNewTable ? 2 * file.size() : file.size());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists, syncs, locks and deletes directories. No method follows a link inside of one. */
+/// Lists, syncs, locks and deletes directories. No method follows a link inside of one.
 final class Directories {
 
   private Directories() {}
@@ -22,7 +22,7 @@ final class Directories {
     }
   }
 
-  /** Deletes a file, or a directory recursively. */
+  /// Deletes a file, or a directory recursively.
   static void delete(Path path) throws IOException {
     // An empty directory of another user can be deleted, but not listed.
     if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(path)) {
@@ -33,7 +33,7 @@ final class Directories {
     Files.deleteIfExists(path);
   }
 
-  /** Fsyncs a directory tree, so that its entries survive a power failure. */
+  /// Fsyncs a directory tree, so that its entries survive a power failure.
   static void syncAll(Path directory) throws IOException {
     for (Path entry : list(directory)) {
       if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
@@ -51,7 +51,7 @@ final class Directories {
     }
   }
 
-  /** Acquires a file lock until the channel is closed; returns null if the lock is already held. */
+  /// Acquires a file lock until the channel is closed; returns null if the lock is already held.
   static @Nullable FileChannel tryLock(Path file) throws IOException {
     FileChannel channel = PrivateFiles.open(file, StandardOpenOption.CREATE);
     boolean isLocked = false;

@@ -15,18 +15,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The file {@code backup.json}, which lists the files of a backup. Its own checksum is in a file
- * beside it, in the format of {@code sha256sum}.
- *
- * @param node the peer id of the node
- * @param time the backup has everything that the node acknowledged before this time
- * @param version the version of the program that made it
- * @param owner the user and group of the data directory
- * @param keep how many backups were to be kept
- * @param isInterim whether it was made between two regular backups. Then the next one replaces it
- * @param files all but those of users, which {@code attachments} describes
- */
+/// The file `backup.json`, which lists the files of a backup. Its own checksum is in a file beside
+/// it, in the format of `sha256sum`.
+///
+/// @param node the peer id of the node
+/// @param time the backup has everything that the node acknowledged before this time
+/// @param version the version of the program that made it
+/// @param owner the user and group of the data directory
+/// @param keep how many backups were to be kept
+/// @param isInterim whether it was made between two regular backups. Then the next one replaces it
+/// @param files all but those of users, which `attachments` describes
 public record Manifest(
     String node,
     Instant time,
@@ -37,12 +35,10 @@ public record Manifest(
     List<Entry> files,
     Attachments attachments) {
 
-  /**
-   * A file of the backup.
-   *
-   * @param path relative to the data directory, with slashes
-   * @param modifiedNanos when the original was last changed, to recognize it in the next backup
-   */
+  /// A file of the backup.
+  ///
+  /// @param path relative to the data directory, with slashes
+  /// @param modifiedNanos when the original was last changed, to recognize it in the next backup
   public record Entry(String path, long size, String sha256, long modifiedNanos) {
 
     boolean matches(Content content) {
@@ -58,7 +54,7 @@ public record Manifest(
     files = List.copyOf(files);
   }
 
-  /** The size of the restored data directory. */
+  /// The size of the restored data directory.
   public long bytes() {
     return files.stream().mapToLong(Entry::size).sum() + attachments.bytes();
   }
@@ -67,7 +63,7 @@ public record Manifest(
     return folder.resolve(NAME);
   }
 
-  /** Throws {@link MalformedException} if the manifest is damaged. */
+  /// Throws [MalformedException] if the manifest is damaged.
   static Manifest read(Path folder) throws IOException {
     byte[] json = bytesOf(in(folder));
     if (!Arrays.equals(checksum(json), bytesOf(folder.resolve(CHECKSUM)))) {

@@ -14,11 +14,9 @@ import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The user and the group of a file.
- *
- * @param user null to leave the files to the user of this process
- */
+/// The user and the group of a file.
+///
+/// @param user null to leave the files to the user of this process
 record Owner(@Nullable UserPrincipal user, @Nullable GroupPrincipal group) {
 
   private static final Owner THIS_PROCESS = new Owner(null, null);
@@ -31,10 +29,7 @@ record Owner(@Nullable UserPrincipal user, @Nullable GroupPrincipal group) {
     return new Owner(attributes.owner(), attributes.group());
   }
 
-  /**
-   * Parses the output of {@link #name}. Falls back to this process's owner if the user does not
-   * exist.
-   */
+  /// Parses the output of [#name]. Falls back to this process's owner if the user does not exist.
   static Owner named(String name, Path path) {
     String[] parts = name.split(":");
     if (parts.length != 2 || !PrivateFiles.isPosix(path)) {
@@ -57,7 +52,7 @@ record Owner(@Nullable UserPrincipal user, @Nullable GroupPrincipal group) {
     return user == null || user.equals(Files.getOwner(path, options));
   }
 
-  /** Changes the owner of a tree recursively. No other user must be able to modify it meanwhile. */
+  /// Changes the owner of a tree recursively. No other user must be able to modify it meanwhile.
   void giveAll(Path path) throws IOException {
     if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
       for (Path entry : Directories.list(path)) {

@@ -15,12 +15,12 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Creates files and directories that only their owner can read. */
+/// Creates files and directories that only their owner can read.
 final class PrivateFiles {
 
   private PrivateFiles() {}
 
-  /** Creates an owner-only directory and its missing parents. */
+  /// Creates an owner-only directory and its missing parents.
   static void createDirectory(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory, only("rwx------", directory));
@@ -39,10 +39,8 @@ final class PrivateFiles {
     }
   }
 
-  /**
-   * Replaces a file atomically, without following symlinks, and assigns it to the owner of its
-   * directory.
-   */
+  /// Replaces a file atomically, without following symlinks, and assigns it to the owner of its
+  /// directory.
   static void replace(Path file, byte[] content) throws IOException {
     Path temporary = file.resolveSibling("." + file.getFileName() + ".new");
     Files.deleteIfExists(temporary);
@@ -51,7 +49,7 @@ final class PrivateFiles {
     Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** Opens a file for writing. */
+  /// Opens a file for writing.
   static FileChannel open(Path file, OpenOption creation) throws IOException {
     Set<OpenOption> options = Set.of(creation, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
     return FileChannel.open(file, options, only("rw-------", file));

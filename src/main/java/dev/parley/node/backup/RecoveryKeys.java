@@ -30,12 +30,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A printable backup of the secrets that no other node has, from which a new server can replace
- * this node. Each key is a 24-word mnemonic with a checksum.
- *
- * @param root null if the node does not have the root key
- */
+/// A printable backup of the secrets that no other node has, from which a new server can replace
+/// this node. Each key is a 24-word mnemonic with a checksum.
+///
+/// @param root null if the node does not have the root key
 public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey root) {
 
   private static final String ROOT = "Root key";
@@ -64,7 +62,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     }
   }
 
-  /** Reads the keys of a node. Blocks on disk I/O. */
+  /// Reads the keys of a node. Blocks on disk I/O.
   public static RecoveryKeys of(Path data, Path keyFile) {
     if (!Files.isDirectory(data)) {
       throw new BackupException("there is no data directory " + data);
@@ -82,7 +80,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     }
   }
 
-  /** Reads a file with the {@link #text}. Throws {@link BackupException} if that has a mistake. */
+  /// Reads a file with the [#text]. Throws [BackupException] if that has a mistake.
   public static RecoveryKeys read(Path file) {
     try {
       return parse(new String(SecretFile.read(file, MAX_TEXT_BYTES), StandardCharsets.UTF_8));
@@ -112,7 +110,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
         root);
   }
 
-  /** Splits the printed recovery keys into sections, by heading. */
+  /// Splits the printed recovery keys into sections, by heading.
   private static Map<String, String> sections(String text) {
     Map<String, String> sections = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     List<MatchResult> headings = HEADING.matcher(text).results().toList();
@@ -126,7 +124,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     return sections;
   }
 
-  /** Decodes the mnemonic below a heading. */
+  /// Decodes the mnemonic below a heading.
   private static byte @Nullable [] secret(Map<String, String> sections, String heading) {
     if (!sections.containsKey(heading)) {
       return null;
@@ -143,7 +141,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     }
   }
 
-  /** Drops what follows a mnemonic, such as other output that was copied with it. */
+  /// Drops what follows a mnemonic, such as other output that was copied with it.
   private static String firstWords(String section) {
     return WORD.matcher(section)
         .results()
@@ -152,7 +150,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
         .collect(Collectors.joining(" "));
   }
 
-  /** Formats the recovery keys for printing, with instructions for their use. */
+  /// Formats the recovery keys for printing, with instructions for their use.
   public String text() {
     StringBuilder text = new StringBuilder(ABOUT);
     if (root == null) {
@@ -178,20 +176,20 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     }
   }
 
-  /** Initializes an empty data directory from the recovery keys, without records. */
+  /// Initializes an empty data directory from the recovery keys, without records.
   void writeNode(Path data) throws IOException {
     PrivateFiles.write(data.resolve(DataSettings.KEY_FILE), node.encoded());
     NetworkFile.createIfMissing(data, network);
   }
 
-  /** Writes the root key to the data directory, if the recovery keys include it. */
+  /// Writes the root key to the data directory, if the recovery keys include it.
   void writeRootKey(Path data) throws IOException {
     if (root != null) {
       PrivateFiles.replace(RootKeyFile.in(data), HexSecretFile.encode(root.privateKey()));
     }
   }
 
-  /** Records in the node's data directory that its keys were saved. */
+  /// Records in the node's data directory that its keys were saved.
   void noteAsSaved(Path data) throws IOException {
     RecoveryNotes notes = new RecoveryNotes(data);
     if (root != null && !notes.isRootKeySaved()) {
@@ -199,11 +197,9 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     }
   }
 
-  /**
-   * Puts the root key into the data directory of a node of its network, which may be running.
-   *
-   * @return false if that is another node than the one whose keys these are
-   */
+  /// Puts the root key into the data directory of a node of its network, which may be running.
+  ///
+  /// @return false if that is another node than the one whose keys these are
   public boolean putBackRootKey(Path data, Path keyFile) {
     if (!network.equals(NetworkFile.networkOf(data))) {
       throw new BackupException(
@@ -230,7 +226,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     }
   }
 
-  /** Hides the keys, so that a log never contains them. */
+  /// Hides the keys, so that a log never contains them.
   @Override
   public String toString() {
     return "RecoveryKeys";

@@ -15,24 +15,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/**
- * The small files of a data directory that say when it was backed up, copied and restored, and when
- * its root key was saved. Commands write them, and the node reports them. Each has a time in its
- * first line. Methods block on disk I/O.
- */
+/// The small files of a data directory that say when it was backed up, copied and restored, and
+/// when its root key was saved. Commands write them, and the node reports them. Each has a time in
+/// its first line. Methods block on disk I/O.
 public record RecoveryNotes(Path data) {
 
-  /**
-   * The marker file of the last backup. Its second line is the backup's folder, if that is on the
-   * data directory's disk.
-   */
+  /// The marker file of the last backup. Its second line is the backup's folder, if that is on the
+  /// data directory's disk.
   static final String LAST_BACKUP = "last-backup";
 
   static final String LAST_COPY = "last-copy";
   static final String RESTORED_FROM = "restored-from";
   private static final String ROOT_KEY_SAVED = "root-key-saved";
 
-  /** How long a restore is reported as recent; most devices reconnect within this time. */
+  /// How long a restore is reported as recent; most devices reconnect within this time.
   private static final Duration RECENT_RESTORE = Duration.ofDays(7);
 
   private static final int MAX_NOTE_BYTES = 8_192;
@@ -50,10 +46,8 @@ public record RecoveryNotes(Path data) {
     return isLastBackupDeleted() ? 0 : timeMs(LAST_BACKUP);
   }
 
-  /**
-   * Whether the last backup was deleted. Another disk is not checked, since it may be unplugged or
-   * hang.
-   */
+  /// Whether the last backup was deleted. Another disk is not checked, since it may be unplugged or
+  /// hang.
   boolean isLastBackupDeleted() {
     try {
       return lines(LAST_BACKUP).stream().skip(1).map(Path::of).anyMatch(Files::notExists);
@@ -84,10 +78,8 @@ public record RecoveryNotes(Path data) {
     }
   }
 
-  /**
-   * Compares disks by device name, which bind mounts and subvolumes share. A RAM disk is not a
-   * separate disk either.
-   */
+  /// Compares disks by device name, which bind mounts and subvolumes share. A RAM disk is not a
+  /// separate disk either.
   private boolean isOnSameDisk(Path folder) {
     try {
       String disk = Files.getFileStore(NodeOptions.database(data)).name();
@@ -98,7 +90,7 @@ public record RecoveryNotes(Path data) {
     }
   }
 
-  /** Notes that the backup of this time is on another machine too. */
+  /// Notes that the backup of this time is on another machine too.
   public void copied(Instant time) {
     try {
       write(LAST_COPY, time.toString());
@@ -111,7 +103,7 @@ public record RecoveryNotes(Path data) {
     write(RESTORED_FROM, backupTime.toString());
   }
 
-  /** Records that the operator has saved the root key, which later backups then exclude. */
+  /// Records that the operator has saved the root key, which later backups then exclude.
   public void rootKeySaved(Instant time) throws IOException {
     write(ROOT_KEY_SAVED, time.toString());
   }

@@ -18,20 +18,18 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Restores a backup, saved keys or both into a new or empty data directory. The files are collected
- * in a folder inside of it, because a mount point cannot be replaced. No node starts while that
- * folder exists.
- *
- * <p>Root cannot do this as the directory's owner, who may not be allowed to read the backup. It
- * takes the directory until the end, so that the owner cannot redirect its writes with links.
- */
+/// Restores a backup, saved keys or both into a new or empty data directory. The files are
+/// collected in a folder inside of it, because a mount point cannot be replaced. No node starts
+/// while that folder exists.
+///
+/// Root cannot do this as the directory's owner, who may not be allowed to read the backup. It
+/// takes the directory until the end, so that the owner cannot redirect its writes with links.
 public final class Restore {
 
   private static final String ROOT = "root";
   private static final Set<String> IGNORED = Set.of(NodeFiles.RESTORE_MARKER, "lost+found");
 
-  /** The backup and its manifest are null if only the keys are restored. */
+  /// The backup and its manifest are null if only the keys are restored.
   private final @Nullable Backup backup;
 
   private final @Nullable Manifest manifest;
@@ -49,13 +47,11 @@ public final class Restore {
     this.unfinished = data.resolve(NodeFiles.RESTORE_MARKER);
   }
 
-  /**
-   * Restores a data directory, verifying each file as it is copied. A failure leaves the directory
-   * empty.
-   *
-   * @param backup null to restore only the keys, and sync the records from peers
-   * @param keys null to restore only the backup
-   */
+  /// Restores a data directory, verifying each file as it is copied. A failure leaves the directory
+  /// empty.
+  ///
+  /// @param backup null to restore only the keys, and sync the records from peers
+  /// @param keys null to restore only the backup
   public static void run(
       @Nullable Backup backup, @Nullable RecoveryKeys keys, Path data, BackupProgress progress) {
     Restore restore = new Restore(backup, keys, data);

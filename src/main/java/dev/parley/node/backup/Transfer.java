@@ -14,10 +14,10 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and copies files, computes their SHA-256, and counts the bytes for the progress. */
+/// Reads and copies files, computes their SHA-256, and counts the bytes for the progress.
 final class Transfer {
 
-  /** A file's size and SHA-256. */
+  /// A file's size and SHA-256.
   record Content(long size, String sha256) {}
 
   private final ByteBuffer buffer = ByteBuffer.allocate(256 << 10);
@@ -42,7 +42,7 @@ final class Transfer {
     return HexFormat.of().formatHex(Digests.sha256(bytes));
   }
 
-  /** Adds to the total of the progress. */
+  /// Adds to the total of the progress.
   void expect(long bytes) {
     total += bytes;
   }
@@ -58,7 +58,7 @@ final class Transfer {
     }
   }
 
-  /** Copies at most {@code length} bytes into a new file, and syncs it. */
+  /// Copies at most `length` bytes into a new file, and syncs it.
   Content copy(FileChannel from, long length, Path to) throws IOException {
     try (FileChannel out = PrivateFiles.create(to)) {
       Content content = pump(from, length, out);

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a backup while it is being written. */
+/// The files of a backup while it is being written.
 final class UnfinishedBackup {
 
   private final BackupDirectory target;
@@ -32,10 +32,8 @@ final class UnfinishedBackup {
   private final Map<String, Entry> files = new TreeMap<>();
   private final Set<String> shared = new HashSet<>();
 
-  /**
-   * @param reserveBytes the space that must stay free
-   * @param previous the backup with which tables are shared
-   */
+  /// @param reserveBytes the space that must stay free
+  /// @param previous the backup with which tables are shared
   UnfinishedBackup(
       BackupDirectory target,
       Transfer transfer,
@@ -60,7 +58,7 @@ final class UnfinishedBackup {
     return List.copyOf(files.values());
   }
 
-  /** The bytes that are not shared with the previous backup. */
+  /// The bytes that are not shared with the previous backup.
   long newBytes() {
     return files().stream().filter(file -> !isShared(file.path())).mapToLong(Entry::size).sum();
   }
@@ -99,7 +97,7 @@ final class UnfinishedBackup {
     }
   }
 
-  /** Links to the table in the previous backup, if that copy is still intact. */
+  /// Links to the table in the previous backup, if that copy is still intact.
   boolean share(String path, Version table) throws IOException {
     if (!canShare(path, table)) {
       return false;
@@ -147,7 +145,7 @@ final class UnfinishedBackup {
     }
   }
 
-  /** Computes the checksum of a file again, after it was changed. */
+  /// Computes the checksum of a file again, after it was changed.
   void update(String path) throws IOException {
     put(path, readBack(path), requireNonNull(files.get(path)).modifiedNanos());
   }

@@ -1,7 +1,5 @@
-/**
- * Backup and restore of a data directory, on demand or on a schedule. A backup reads only files, so
- * the node may be running or stopped.
- */
+/// Backup and restore of a data directory, on demand or on a schedule. A backup reads only files,
+/// so the node may be running or stopped.
 @NullMarked
 package dev.parley.node.backup;
 

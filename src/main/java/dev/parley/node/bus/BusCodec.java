@@ -24,13 +24,11 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Passes immutable messages by reference within a process, and as CBOR between the processes of a
- * cluster.
- */
+/// Passes immutable messages by reference within a process, and as CBOR between the processes of a
+/// cluster.
 public final class BusCodec<T> implements MessageCodec<T, T> {
 
-  /** All event bus message types. A sealed interface includes its permitted records. */
+  /// All event bus message types. A sealed interface includes its permitted records.
   public static final List<Class<?>> MESSAGES =
       List.of(
           Submission.class,
@@ -91,14 +89,12 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
     this.type = type;
   }
 
-  /**
-   * Registers a codec for each message, once per Vert.x instance, even if several nodes share it.
-   */
+  /// Registers a codec for each message, once per Vert.x instance, even if several nodes share it.
   public static void registerAll(EventBus bus) {
     MESSAGES.forEach(type -> register(bus, type));
   }
 
-  /** Registers the codec of one message, or of all records of a sealed interface. */
+  /// Registers the codec of one message, or of all records of a sealed interface.
   public static <T> void register(EventBus bus, Class<T> type) {
     if (type.isSealed()) {
       Stream.of(type.getPermittedSubclasses()).forEach(permitted -> register(bus, permitted));
@@ -149,7 +145,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
     return -1;
   }
 
-  /** Lazy holder of the CBOR mapper, which only a cluster needs. */
+  /// Lazy holder of the CBOR mapper, which only a cluster needs.
   private static final class Wire {
 
     static final ObjectMapper MAPPER = CBORMapper.builder().addModule(new ProtocolModule()).build();

@@ -8,37 +8,33 @@ import dev.parley.protocol.records.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An event for which a user may get a push.
- *
- * @param author who has caused the event; the applicant of a join request
- * @param id the id of the message, null for an op
- * @param hlc the HLC timestamp of the message or op
- */
+/// An event for which a user may get a push.
+///
+/// @param author who has caused the event; the applicant of a join request
+/// @param id the id of the message, null for an op
+/// @param hlc the HLC timestamp of the message or op
 public record Notification(
     Cause cause, Hash chat, boolean inDialog, Address author, @Nullable Hash id, long hlc) {
 
-  /** The kinds of event. */
+  /// The kinds of event.
   public enum Cause {
     TEXT,
-    /** A text in a muted group, which a mention hint has named. */
+    /// A text in a muted group, which a mention hint has named.
     MENTION,
-    /** The user was added to a group. */
+    /// The user was added to a group.
     INVITATION,
-    /** Somebody asks to join the network of which the user is an admin. */
+    /// Somebody asks to join the network of which the user is an admin.
     REQUEST,
-    /** An admin has approved the user's join request. */
+    /// An admin has approved the user's join request.
     APPROVAL
   }
 
-  /**
-   * An event that should trigger a push notification.
-   *
-   * @param starter who started the chat; null if the user has accepted it
-   */
+  /// An event that should trigger a push notification.
+  ///
+  /// @param starter who started the chat; null if the user has accepted it
   public record Notice(Notification notification, @Nullable Address starter) {}
 
-  /** The response to {@link Query.ShouldNotify}. */
+  /// The response to [Query.ShouldNotify].
   public record Notices(List<Notice> all) {}
 
   public static Notification of(Message text) {

@@ -26,7 +26,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Function;
 
-/** Jackson serializers: ids as byte strings, records in their own encoding. */
+/// Jackson serializers: ids as byte strings, records in their own encoding.
 final class ProtocolModule extends SimpleModule {
 
   private static final long serialVersionUID = 1;

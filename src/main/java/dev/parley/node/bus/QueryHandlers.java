@@ -5,10 +5,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * Dispatches each query to the handler of its class. The compiler checks the type of each reply.
- * Thread-safe once all handlers are registered.
- */
+/// Dispatches each query to the handler of its class. The compiler checks the type of each reply.
+/// Thread-safe once all handlers are registered.
 public final class QueryHandlers {
 
   private final Map<Class<?>, Function<Query<?>, ?>> handlers = new HashMap<>();
@@ -26,7 +24,7 @@ public final class QueryHandlers {
     return (R) handler.apply(query);
   }
 
-  /** The classes of the queries that have a handler. */
+  /// The classes of the queries that have a handler.
   public Set<Class<?>> types() {
     return Set.copyOf(handlers.keySet());
   }

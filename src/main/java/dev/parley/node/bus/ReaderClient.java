@@ -14,10 +14,10 @@ import io.vertx.core.eventbus.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Client for queries to the store. Confined to one Vert.x context. */
+/// Client for queries to the store. Confined to one Vert.x context.
 public final class ReaderClient {
 
-  /** A short timeout, so that an extension does not delay the statistics of the store. */
+  /// A short timeout, so that an extension does not delay the statistics of the store.
   private static final DeliveryOptions SOON =
       new DeliveryOptions().setSendTimeout(400).setLocalOnly(true);
 
@@ -28,10 +28,7 @@ public final class ReaderClient {
   private final int maxInFlight;
   private int inFlight;
 
-  /**
-   * @param maxInFlight how many queries may wait; above it, queries fail with {@link
-   *     Refusal#OVERLOADED}
-   */
+  /// @param maxInFlight how many queries may wait; above it, queries fail with [Refusal#OVERLOADED]
   public ReaderClient(Vertx vertx, Addresses addresses, int maxInFlight) {
     this.vertx = vertx;
     this.timeout = StoreTimeout.of(vertx);
@@ -40,12 +37,12 @@ public final class ReaderClient {
     this.maxInFlight = maxInFlight;
   }
 
-  /** Whether a key is a former user of the private network. */
+  /// Whether a key is a former user of the private network.
   public Future<Boolean> isFormerPerson(Address key) {
     return ask(new Query.IsFormerPerson(key));
   }
 
-  /** The HLC timestamp of the newest message, 0 if there is none. */
+  /// The HLC timestamp of the newest message, 0 if there is none.
   public Future<Long> newestMessage() {
     return ask(new Query.NewestMessage());
   }
@@ -62,19 +59,17 @@ public final class ReaderClient {
     return ask(query).map(RosterQuery.Ops::ids);
   }
 
-  /** Returns the roster status of each key, in the same order. */
+  /// Returns the roster status of each key, in the same order.
   public Future<List<RosterStatus>> rosterStatuses(List<Address> keys) {
     return ask(new Query.RosterStatusesOf(keys)).map(RosterStatus.Page::rosterStatuses);
   }
 
-  /** How many bytes a user stores, in records of all kinds and from all nodes. */
+  /// How many bytes a user stores, in records of all kinds and from all nodes.
   public Future<Long> storedBy(Address user) {
     return ask(new Query.StoredBy(user));
   }
 
-  /**
-   * Returns the time without unconfirmed jumps. Use it to decide anything that cannot be undone.
-   */
+  /// Returns the time without unconfirmed jumps. Use it to decide anything that cannot be undone.
   public Future<Long> confirmedTimeMs() {
     return ask(new Query.ConfirmedTime());
   }
@@ -95,19 +90,19 @@ public final class ReaderClient {
     return records(domain, List.of(key)).map(found -> found.isEmpty() ? null : found.getFirst());
   }
 
-  /** All records with these keys that the store has. The caller limits their number. */
+  /// All records with these keys that the store has. The caller limits their number.
   public Future<List<SignedRecord>> records(Domain domain, List<Hash> keys) {
     return ask(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE))
         .map(
             found -> found.records().stream().map(one -> RecordCodec.decode(domain, one)).toList());
   }
 
-  /** Returns those of a user's writes that are not yet visible in the store. */
+  /// Returns those of a user's writes that are not yet visible in the store.
   public Future<List<Query.Write>> missingWrites(Address user, List<Query.Write> writes) {
     return ask(new Query.MissingWrites(user, writes)).map(Query.MissingWrites::writes);
   }
 
-  /** Statistics of the store, with the warnings of this process. */
+  /// Statistics of the store, with the warnings of this process.
   public Future<StoreStats> stats() {
     Future<List<Warning>> others =
         vertx
@@ -118,7 +113,7 @@ public final class ReaderClient {
     return ask(new Query.Stats()).compose(stats -> others.map(warnings -> stats.and(warnings)));
   }
 
-  /** The condition of the store; fails if it does not respond. */
+  /// The condition of the store; fails if it does not respond.
   public Future<StoreCondition> condition() {
     return ask(new Query.Condition());
   }

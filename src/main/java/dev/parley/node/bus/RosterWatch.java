@@ -6,10 +6,8 @@ import io.vertx.core.eventbus.MessageConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Follows the {@link RosterSummary} for one context. It listens to the writer, and also asks the
- * store regularly: in a cluster the store may start later, and a published message can be lost.
- */
+/// Follows the [RosterSummary] for one context. It listens to the writer, and also asks the store
+/// regularly: in a cluster the store may start later, and a published message can be lost.
 public final class RosterWatch {
 
   private static final long ASK_EVERY_MS = 1_000;
@@ -21,9 +19,7 @@ public final class RosterWatch {
   private final long timer;
   private volatile @Nullable RosterSummary current;
 
-  /**
-   * @param onChange is called with each newer roster, on the context of this call
-   */
+  /// @param onChange is called with each newer roster, on the context of this call
   public RosterWatch(Vertx vertx, Addresses addresses, Consumer<RosterSummary> onChange) {
     this.vertx = vertx;
     this.reader = new ReaderClient(vertx, addresses, 1_000);
@@ -32,7 +28,7 @@ public final class RosterWatch {
     timer = vertx.isClustered() ? vertx.setPeriodic(ASK_EVERY_MS, _ -> refresh()) : -1;
   }
 
-  /** Reloads the roster from the store. Call it once at startup. */
+  /// Reloads the roster from the store. Call it once at startup.
   public Future<RosterSummary> refresh() {
     return reader.roster().map(this::take);
   }

@@ -15,13 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Client that submits records to the writer. The records of one event loop turn are sent as one
- * message, to save work under load. With a tracer each request has its own message, since a message
- * belongs to one trace.
- *
- * <p>Confined to one Vert.x context.
- */
+/// Client that submits records to the writer. The records of one event loop turn are sent as one
+/// message, to save work under load. With a tracer each request has its own message, since a
+/// message belongs to one trace.
+///
+/// Confined to one Vert.x context.
 public final class WriterClient {
 
   private final Vertx vertx;
@@ -31,16 +29,14 @@ public final class WriterClient {
   private final int maxInFlight;
   private final boolean isTraced;
 
-  /** The batches that are sent in the next turn of the event loop. */
+  /// The batches that are sent in the next turn of the event loop.
   private final List<Batch> open = new ArrayList<>();
 
   private int inFlight;
   private @Nullable Promise<Void> nextSync;
 
-  /**
-   * @param maxInFlight how many records may wait for the writer; above it, submissions fail with
-   *     {@link Refusal#OVERLOADED}
-   */
+  /// @param maxInFlight how many records may wait for the writer; above it, submissions fail with
+  ///   [Refusal#OVERLOADED]
   public WriterClient(Vertx vertx, Addresses addresses, Source source, int maxInFlight) {
     this.vertx = vertx;
     this.timeout = StoreTimeout.of(vertx);
@@ -50,12 +46,10 @@ public final class WriterClient {
     this.isTraced = RequestSpan.isEnabled(vertx);
   }
 
-  /**
-   * Submits one record.
-   *
-   * @param untilDurable see {@link Submission}
-   * @return the outcome; fails with a {@link Refusal} if the writer is overloaded or unavailable
-   */
+  /// Submits one record.
+  ///
+  /// @param untilDurable see [Submission]
+  /// @return the outcome; fails with a [Refusal] if the writer is overloaded or unavailable
   public Future<Outcome> submit(SignedRecord record, boolean untilDurable) {
     if (inFlight >= maxInFlight) {
       return Future.failedFuture(Refusal.OVERLOADED.toException("the writer's queue is full"));
@@ -77,7 +71,7 @@ public final class WriterClient {
     return batch;
   }
 
-  /** Submits the records that a user re-uploads. They go together, since ops depend on others. */
+  /// Submits the records that a user re-uploads. They go together, since ops depend on others.
   public Future<List<Outcome>> reupload(Address caller, List<SignedRecord> records) {
     if (inFlight >= maxInFlight) {
       return Future.failedFuture(Refusal.OVERLOADED.toException("the writer's queue is full"));
@@ -90,7 +84,7 @@ public final class WriterClient {
         .andThen(_ -> inFlight -= records.size());
   }
 
-  /** Completes when the records whose outcomes have arrived so far are durable. */
+  /// Completes when the records whose outcomes have arrived so far are durable.
   public Future<Void> sync() {
     if (nextSync == null) {
       nextSync = Promise.promise();

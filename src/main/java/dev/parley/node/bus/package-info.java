@@ -1,4 +1,4 @@
-/** The event bus of a node: addresses, immutable messages, codecs, and clients. */
+/// The event bus of a node: addresses, immutable messages, codecs, and clients.
 @NullMarked
 package dev.parley.node.bus;
 

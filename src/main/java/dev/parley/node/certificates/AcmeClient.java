@@ -44,18 +44,18 @@ import org.shredzone.acme4j.toolbox.JSON;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A blocking ACME client, which obtains certificates from a certificate authority. */
+/// A blocking ACME client, which obtains certificates from a certificate authority.
 final class AcmeClient {
 
   private static final Logger LOG = LoggerFactory.getLogger(AcmeClient.class);
 
-  /** The ACME profile that Let's Encrypt requires for certificates of IP addresses. */
+  /// The ACME profile that Let's Encrypt requires for certificates of IP addresses.
   private static final String SHORT_LIVED = "shortlived";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Backoff POLLS = new Backoff(250, 4_000);
 
-  /** A hook that runs before each ACME order, and may veto it. */
+  /// A hook that runs before each ACME order, and may veto it.
   interface BeforeOrder {
     void run() throws CertificateFailure;
   }
@@ -77,16 +77,14 @@ final class AcmeClient {
         options.isIpAddress() ? Identifier.ip(options.domain()) : Identifier.dns(options.domain());
   }
 
-  /** Returns the Retry-After of the last ACME response, or zero. */
+  /// Returns the Retry-After of the last ACME response, or zero.
   Duration retryAfter() {
     return http.retryAfter();
   }
 
-  /**
-   * Gets a certificate for a new key.
-   *
-   * @param replaced the one that it renews
-   */
+  /// Gets a certificate for a new key.
+  ///
+  /// @param replaced the one that it renews
   CertifiedKey issue(
       KeyPair accountKey, @Nullable X509Certificate replaced, BeforeOrder beforeOrder)
       throws CertificateFailure, InterruptedException {
@@ -123,7 +121,7 @@ final class AcmeClient {
     return new Diagnosis(options, Diagnosis.addressesOfThisMachine());
   }
 
-  /** Creates the account, or finds it if the authority knows the key. */
+  /// Creates the account, or finds it if the authority knows the key.
   private Login login(KeyPair key) throws AcmeException {
     Session session = new Session(options.acmeUrl(), http);
     LOG.info(
@@ -151,7 +149,7 @@ final class AcmeClient {
     return login;
   }
 
-  /** Tries each challenge type with a new order, since a failed challenge invalidates its order. */
+  /// Tries each challenge type with a new order, since a failed challenge invalidates its order.
   private Order authorizedOrder(
       Login login, @Nullable X509Certificate replaced, BeforeOrder beforeOrder)
       throws AcmeException, CertificateFailure, InterruptedException {
@@ -197,7 +195,7 @@ final class AcmeClient {
     }
   }
 
-  /** Completes an ACME challenge; returns null on success. */
+  /// Completes an ACME challenge; returns null on success.
   private @Nullable Rejection prove(Authorization authorization, Way way)
       throws AcmeException, CertificateFailure, InterruptedException {
     if (authorization.getStatus() == Status.VALID) {
@@ -246,7 +244,7 @@ final class AcmeClient {
         requireNonNull(options.domain()));
   }
 
-  /** Polls an ACME resource until it leaves the given states, and returns its status. */
+  /// Polls an ACME resource until it leaves the given states, and returns its status.
   private Status await(PollableResource resource, Status... unfinished)
       throws AcmeException, CertificateFailure, InterruptedException {
     int polls = 0;
@@ -264,7 +262,7 @@ final class AcmeClient {
     return resource.getStatus();
   }
 
-  /** Fetches the renewal window that the certificate authority suggests (ARI). Needs no account. */
+  /// Fetches the renewal window that the certificate authority suggests (ARI). Needs no account.
   Renewal.@Nullable Window renewalWindow(X509Certificate certificate) {
     Session session = new Session(options.acmeUrl(), http);
     try (Connection connection = session.connect()) {

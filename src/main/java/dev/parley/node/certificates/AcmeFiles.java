@@ -28,19 +28,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The directory {@code https} in the data directory. Each file is replaced atomically; the
- * certificate and its key are one file, so that a crash cannot leave a pair that does not match.
- * All of it can be made again, so a damaged file is replaced.
- */
+/// The directory `https` in the data directory. Each file is replaced atomically; the certificate
+/// and its key are one file, so that a crash cannot leave a pair that does not match. All of it can
+/// be made again, so a damaged file is replaced.
 final class AcmeFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(AcmeFiles.class);
 
-  /**
-   * @param isOfThisAuthority false if {@code https.acme_url} has changed since the certificate was
-   *     issued
-   */
+  /// @param isOfThisAuthority false if `https.acme_url` has changed since the certificate was
+  ///   issued
   record Stored(CertifiedKey certified, boolean isOfThisAuthority) {}
 
   private static final String FORMER = "former";
@@ -50,7 +46,7 @@ final class AcmeFiles {
   private final Path attemptsFile;
   private final HttpsOptions options;
 
-  /** The files for the node's domain. */
+  /// The files for the node's domain.
   AcmeFiles(Path directory, HttpsOptions options) {
     this(directory, "certificate.pem", "attempts.json", options);
   }
@@ -62,13 +58,13 @@ final class AcmeFiles {
     this.options = options;
   }
 
-  /** The files for a domain that the node had before. */
+  /// The files for a domain that the node had before.
   static AcmeFiles ofFormer(Path directory, HttpsOptions options) {
     String name = FORMER + "/" + requireNonNull(options.domain()).replace(':', '_');
     return new AcmeFiles(directory, name + ".pem", name + ".json", options);
   }
 
-  /** Deletes the files of all former domains but these. */
+  /// Deletes the files of all former domains but these.
   static void keepOnly(Path directory, List<AcmeFiles> kept) {
     List<Path> needed =
         kept.stream().flatMap(one -> Stream.of(one.certificateFile, one.attemptsFile)).toList();
@@ -83,7 +79,7 @@ final class AcmeFiles {
     }
   }
 
-  /** Moves the certificate of other files here, if it is for this domain. */
+  /// Moves the certificate of other files here, if it is for this domain.
   void takeCertificateFrom(AcmeFiles other) throws CertificateFailure {
     try {
       other.read(requireNonNull(options.domain()));
@@ -106,7 +102,7 @@ final class AcmeFiles {
     }
   }
 
-  /** Loads the ACME account key, or generates and saves one. */
+  /// Loads the ACME account key, or generates and saves one.
   KeyPair accountKey() throws CertificateFailure {
     try {
       String text = Pem.read(accountFile);
@@ -174,9 +170,7 @@ final class AcmeFiles {
     return "Issued by " + options.acmeUrl().toASCIIString() + "\n";
   }
 
-  /**
-   * Loads the saved retry schedule of ACME orders, unless it is for another domain or authority.
-   */
+  /// Loads the saved retry schedule of ACME orders, unless it is for another domain or authority.
   OrderSchedule schedule() {
     try {
       JsonObject json = new JsonObject(Files.readString(attemptsFile));

@@ -48,11 +48,9 @@ import org.shredzone.acme4j.connector.DefaultConnection;
 import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 
-/**
- * The HTTP transport for acme4j. The default one has no limit on a response's size or duration,
- * ignores the Retry-After of a 503, and uses only the process-wide trust store. It also connects
- * only to a host's first address, which {@link HttpClient} offers no way to change.
- */
+/// The HTTP transport for acme4j. The default one has no limit on a response's size or duration,
+/// ignores the Retry-After of a 503, and uses only the process-wide trust store. It also connects
+/// only to a host's first address, which [HttpClient] offers no way to change.
 final class AcmeHttp extends GenericAcmeProvider {
 
   static final int MAX_RESPONSE_BYTES = 256 << 10;
@@ -64,20 +62,18 @@ final class AcmeHttp extends GenericAcmeProvider {
   private @Nullable HttpClient client;
   private Duration retryAfter = Duration.ZERO;
 
-  /**
-   * @param roots the trusted root certificates; empty for Java's trust store
-   */
+  /// @param roots the trusted root certificates; empty for Java's trust store
   AcmeHttp(List<X509Certificate> roots, InstantSource clock) {
     this.roots = roots;
     this.clock = clock;
   }
 
-  /** Returns the Retry-After of the last ACME response, or zero. */
+  /// Returns the Retry-After of the last ACME response, or zero.
   Duration retryAfter() {
     return retryAfter;
   }
 
-  /** acme4j insists on this client, of which {@link #send} uses only the TLS context. */
+  /// acme4j insists on this client, of which [#send] uses only the TLS context.
   @Override
   public HttpClient createHttpClient(NetworkSettings settings) {
     if (client == null) {
@@ -228,7 +224,7 @@ final class AcmeHttp extends GenericAcmeProvider {
     }
   }
 
-  /** A response in the form that acme4j reads. */
+  /// A response in the form that acme4j reads.
   private record Response(
       HttpRequest request, int statusCode, HttpHeaders headers, InputStream body)
       implements HttpResponse<InputStream> {

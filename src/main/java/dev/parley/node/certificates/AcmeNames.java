@@ -16,10 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps a certificate for the node's domain, and one for each former domain that still leads to the
- * node. Each has its own orders, so a name that fails costs no other its certificate.
- */
+/// Keeps a certificate for the node's domain, and one for each former domain that still leads to
+/// the node. Each has its own orders, so a name that fails costs no other its certificate.
 final class AcmeNames implements CertificateSource {
 
   private static final Logger LOG = LoggerFactory.getLogger(AcmeNames.class);
@@ -112,7 +110,7 @@ final class AcmeNames implements CertificateSource {
         || formers.stream().anyMatch(former -> former.source().isDue() || hasEnded(former));
   }
 
-  /** Renews one domain at a time, since the listener serves only one ACME challenge at a time. */
+  /// Renews one domain at a time, since the listener serves only one ACME challenge at a time.
   @Override
   public void update() throws InterruptedException {
     if (primary.isDue()) {
@@ -131,7 +129,7 @@ final class AcmeNames implements CertificateSource {
     }
   }
 
-  /** Whether the name has no valid certificate, and has failed to get one. */
+  /// Whether the name has no valid certificate, and has failed to get one.
   private boolean hasEnded(Former former) {
     CertifiedKey current = former.served().current();
     return former.source().failure() != null
@@ -146,7 +144,7 @@ final class AcmeNames implements CertificateSource {
     LOG.info("the former domain {} has no valid certificate, and is no longer served", domain);
   }
 
-  /** Reports only the current domain's failure: a former domain is expected to stop resolving. */
+  /// Reports only the current domain's failure: a former domain is expected to stop resolving.
   @Override
   public @Nullable Warning failure() {
     return primary.failure();

@@ -20,14 +20,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gets the certificate from an authority, stores it, and renews it in time. */
+/// Gets the certificate from an authority, stores it, and renews it in time.
 final class AcmeSource implements CertificateSource {
 
   private static final Logger LOG = LoggerFactory.getLogger(AcmeSource.class);
 
-  /**
-   * The interval at which Let's Encrypt's rate limit allows one more certificate for the same name.
-   */
+  /// The interval at which Let's Encrypt's rate limit allows one more certificate for the same
+  /// name.
   private static final Duration BETWEEN_CERTIFICATES = Duration.ofHours(34);
 
   private final HttpsOptions options;
@@ -39,17 +38,15 @@ final class AcmeSource implements CertificateSource {
   @LateInit private AcmeClient authority;
   @LateInit private OrderSchedule schedule;
 
-  /** The renewal schedule, once there is a certificate of this authority. */
+  /// The renewal schedule, once there is a certificate of this authority.
   private @Nullable Renewal renewal;
 
-  /** The newest certificate while it could not be stored. */
+  /// The newest certificate while it could not be stored.
   private @Nullable CertifiedKey unsaved;
 
   private volatile @Nullable Warning failure;
 
-  /**
-   * @param logFailure receives a log line for each failed attempt to obtain a certificate
-   */
+  /// @param logFailure receives a log line for each failed attempt to obtain a certificate
   AcmeSource(
       HttpsOptions options,
       AcmeFiles files,
@@ -130,7 +127,7 @@ final class AcmeSource implements CertificateSource {
     }
   }
 
-  /** A new certificate is stored before it is served, but served even if it cannot be stored. */
+  /// A new certificate is stored before it is served, but served even if it cannot be stored.
   private void attempt() throws InterruptedException {
     schedule.attempting(clock.instant());
     CertifiedKey issued = null;

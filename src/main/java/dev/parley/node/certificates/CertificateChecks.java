@@ -16,7 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** Validates a certificate against its key, its domain and the current time. */
+/// Validates a certificate against its key, its domain and the current time.
 final class CertificateChecks {
 
   private static final List<Integer> DNS_OR_IP = List.of(2, 7);
@@ -25,7 +25,7 @@ final class CertificateChecks {
 
   private CertificateChecks() {}
 
-  /** Throws {@link MalformedException} unless the certificate is for its key and for the domain. */
+  /// Throws [MalformedException] unless the certificate is for its key and for the domain.
   static CertifiedKey requireFit(CertifiedKey certified, String domain) {
     if (!keyMatches(certified)) {
       throw new MalformedException("its first certificate does not belong to the private key");

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Watches how long the certificate that is served stays valid. */
+/// Watches how long the certificate that is served stays valid.
 final class CertificateExpiry {
 
   private static final Logger LOG = LoggerFactory.getLogger(CertificateExpiry.class);
 
-  /** The warning comes in the last sixth of the lifetime, but no earlier than this. */
+  /// The warning comes in the last sixth of the lifetime, but no earlier than this.
   private static final Duration LONGEST_NOTICE = Duration.ofDays(14);
 
   private final Certificates served;
@@ -32,7 +32,7 @@ final class CertificateExpiry {
     this.clock = clock;
   }
 
-  /** Returns a warning unless the certificate stays valid for long enough. */
+  /// Returns a warning unless the certificate stays valid for long enough.
   @Nullable Warning warning() {
     CertifiedKey current = served.current();
     if (current == null) {
@@ -52,7 +52,7 @@ final class CertificateExpiry {
             Code.CERTIFICATE_EXPIRING, subject + " expires at " + CertificateChecks.text(end));
   }
 
-  /** Logs each expiry warning once, except while the first certificate is still pending. */
+  /// Logs each expiry warning once, except while the first certificate is still pending.
   void logChange() {
     Warning now = served.current() == null ? null : warning();
     if (now != null && !now.equals(logged)) {

@@ -4,10 +4,8 @@ import dev.parley.base.failure.FailureText;
 import dev.parley.node.bus.Warning;
 import java.nio.file.Path;
 
-/**
- * A failure to obtain a TLS certificate. The code classifies the cause; the message is for
- * operators.
- */
+/// A failure to obtain a TLS certificate. The code classifies the cause; the message is for
+/// operators.
 final class CertificateFailure extends Exception {
 
   private final Warning.Code code;
@@ -17,9 +15,7 @@ final class CertificateFailure extends Exception {
     this.code = code;
   }
 
-  /**
-   * @param action such as {@code read}
-   */
+  /// @param action such as `read`
   static CertificateFailure ofFile(String action, Path file, Exception cause) {
     return new CertificateFailure(
         Warning.Code.CERTIFICATE_FILES,

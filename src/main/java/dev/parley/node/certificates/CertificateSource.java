@@ -3,23 +3,19 @@ package dev.parley.node.certificates;
 import dev.parley.node.bus.Warning;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Supplies the HTTPS listener with certificates. Blocking methods are never called concurrently.
- */
+/// Supplies the HTTPS listener with certificates. Blocking methods are never called concurrently.
 interface CertificateSource {
 
-  /**
-   * Loads and serves the stored certificate. Blocks, but uses no network. A failure aborts the
-   * node's startup.
-   */
+  /// Loads and serves the stored certificate. Blocks, but uses no network. A failure aborts the
+  /// node's startup.
   void load() throws CertificateFailure;
 
-  /** Whether {@link #update} has something to do. Not called while that runs. */
+  /// Whether [#update] has something to do. Not called while that runs.
   boolean isDue();
 
-  /** Looks for a newer certificate, and serves it. Blocks. */
+  /// Looks for a newer certificate, and serves it. Blocks.
   void update() throws InterruptedException;
 
-  /** Returns why the last certificate update failed. Thread-safe. */
+  /// Returns why the last certificate update failed. Thread-safe.
   @Nullable Warning failure();
 }

@@ -23,25 +23,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps the HTTPS listener supplied with a certificate, and runs the redirect on port 80. The start
- * does not wait for the authority.
- */
+/// Keeps the HTTPS listener supplied with a certificate, and runs the redirect on port 80. The
+/// start does not wait for the authority.
 public final class CertificateVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(CertificateVerticle.class);
 
-  /** The polling interval for renewals. One long timer would fire late after a system suspend. */
+  /// The polling interval for renewals. One long timer would fire late after a system suspend.
   private static final long TICK_MS = 1_000;
 
   private static final long STOP_SECONDS = 5;
 
-  /**
-   * The HTTPS listener.
-   *
-   * @param port where it listens
-   * @param url where people reach it
-   */
+  /// The HTTPS listener.
+  ///
+  /// @param port where it listens
+  /// @param url where people reach it
   public record Listener(Certificates certificates, int port, URI url, FormerUrls formerUrls) {}
 
   private final HttpsOptions options;
@@ -54,9 +50,7 @@ public final class CertificateVerticle extends VerticleBase {
   private Future<Void> working = Future.succeededFuture();
   private long timer;
 
-  /**
-   * @param data the node's data directory
-   */
+  /// @param data the node's data directory
   public CertificateVerticle(
       HttpsOptions options, Listener listener, Path data, InstantSource clock) {
     this.options = options;
@@ -84,7 +78,7 @@ public final class CertificateVerticle extends VerticleBase {
         });
   }
 
-  /** Starts the HTTP redirect server, and returns its port; 0 if the node runs without it. */
+  /// Starts the HTTP redirect server, and returns its port; 0 if the node runs without it.
   private Future<Integer> listen(RedirectServer redirect) {
     if (options.redirectPort() == 0) {
       return Future.succeededFuture(0);
@@ -149,14 +143,14 @@ public final class CertificateVerticle extends VerticleBase {
     }
   }
 
-  /** Returns the certificate warnings. Thread-safe. */
+  /// Returns the certificate warnings. Thread-safe.
   public List<Warning> warnings() {
     return source == null
         ? List.of()
         : Stream.of(source.failure(), expiry.warning()).filter(Objects::nonNull).toList();
   }
 
-  /** Interrupts the worker, and waits until it has stopped writing to the data directory. */
+  /// Interrupts the worker, and waits until it has stopped writing to the data directory.
   @Override
   public Future<?> stop() {
     vertx.cancelTimer(timer);

@@ -12,24 +12,20 @@ import org.shredzone.acme4j.challenge.Challenge;
 import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.challenge.TlsAlpn01Challenge;
 
-/** The ACME challenge types by which this node can prove control of its domain. */
+/// The ACME challenge types by which this node can prove control of its domain.
 final class Challenges {
 
-  /**
-   * An ACME challenge type.
-   *
-   * @param port the port to which the certificate authority connects
-   * @param ownPort the port on which the node listens
-   */
+  /// An ACME challenge type.
+  ///
+  /// @param port the port to which the certificate authority connects
+  /// @param ownPort the port on which the node listens
   record Way(String type, int port, int ownPort) {}
 
   private final Certificates served;
   private final RedirectServer redirect;
   private final List<Way> ways;
 
-  /**
-   * @param redirectPort 0 if the redirect server does not listen
-   */
+  /// @param redirectPort 0 if the redirect server does not listen
   Challenges(Certificates served, int httpsPort, RedirectServer redirect, int redirectPort) {
     this.served = served;
     this.redirect = redirect;
@@ -38,7 +34,7 @@ final class Challenges {
     this.ways = redirectPort == 0 ? List.of(tls) : List.of(tls, http);
   }
 
-  /** Returns the challenge types in order of preference. */
+  /// Returns the challenge types in order of preference.
   List<Way> ways() {
     return ways;
   }
@@ -53,7 +49,7 @@ final class Challenges {
     }
   }
 
-  /** Generates the key of a challenge certificate, which acme4j can sign only with RSA. */
+  /// Generates the key of a challenge certificate, which acme4j can sign only with RSA.
   private static KeyPair rsaKey() {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");

@@ -16,26 +16,20 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Attributes an ACME failure to DNS, a port or the certificate authority, in a message for the
- * operator.
- */
+/// Attributes an ACME failure to DNS, a port or the certificate authority, in a message for the
+/// operator.
 final class Diagnosis {
 
   private static final int QUOTED_CHARACTERS = 400;
 
-  /**
-   * The certificate authority's error for a failed challenge.
-   *
-   * @param type the last part of the ACME error's name, such as {@code connection}
-   * @param address the IP address that the authority connected to; empty if unknown
-   */
+  /// The certificate authority's error for a failed challenge.
+  ///
+  /// @param type the last part of the ACME error's name, such as `connection`
+  /// @param address the IP address that the authority connected to; empty if unknown
   record Rejection(String type, String detail, String address) {
 
-    /**
-     * Whether the DNS lookup failed. The detail is matched too, since the Pebble ACME server uses
-     * other error types for this.
-     */
+    /// Whether the DNS lookup failed. The detail is matched too, since the Pebble ACME server uses
+    /// other error types for this.
     boolean isFailedLookup() {
       return type.equals("dns") || detail.matches("(?is).*resolv(e|ing) URL.*");
     }
@@ -57,12 +51,10 @@ final class Diagnosis {
     }
   }
 
-  /**
-   * Diagnoses a failed ACME challenge.
-   *
-   * @param port the port to which the certificate authority connects
-   * @param ownPort the port on which the node serves the challenge
-   */
+  /// Diagnoses a failed ACME challenge.
+  ///
+  /// @param port the port to which the certificate authority connects
+  /// @param ownPort the port on which the node serves the challenge
   CertificateFailure ofChallenge(Rejection rejection, int port, int ownPort) {
     String domain = options.domain();
     String said = said(rejection.detail());
@@ -125,10 +117,8 @@ final class Diagnosis {
     return new CertificateFailure(Code.CERTIFICATE_PORT, happened + advice + ". " + forward + said);
   }
 
-  /**
-   * Whether this machine has a public address to compare with the one in DNS. Behind NAT it has
-   * none.
-   */
+  /// Whether this machine has a public address to compare with the one in DNS. Behind NAT it has
+  /// none.
   private boolean hasPublicAddressLike(InetAddress used) {
     return ownAddresses.stream()
         .anyMatch(own -> own.getClass() == used.getClass() && Reach.of(own) == Reach.ANYWHERE);
@@ -174,7 +164,7 @@ final class Diagnosis {
     return "It says: \"" + printable(String.valueOf(detail)) + "\"";
   }
 
-  /** Sanitizes untrusted text from the network for the log and the terminal. */
+  /// Sanitizes untrusted text from the network for the log and the terminal.
   static String printable(String text) {
     String cut =
         text.length() > QUOTED_CHARACTERS ? text.substring(0, QUOTED_CHARACTERS) + "..." : text;

@@ -19,10 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The operator's own certificate and key. It compares the content of the files, since a time stamp
- * misses a file that was copied with its time, or a symbolic link that was moved.
- */
+/// The operator's own certificate and key. It compares the content of the files, since a time stamp
+/// misses a file that was copied with its time, or a symbolic link that was moved.
 final class FileCertificateSource implements CertificateSource {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileCertificateSource.class);

@@ -9,13 +9,11 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The retry schedule and rate limits of ACME orders. It is persisted before each order, so that it
- * also holds in a crash loop.
- *
- * <p>Failures back off exponentially. A restart skips the backoff, since the operator may have
- * fixed the cause, but neither the authority's Retry-After nor the rate limits.
- */
+/// The retry schedule and rate limits of ACME orders. It is persisted before each order, so that it
+/// also holds in a crash loop.
+///
+/// Failures back off exponentially. A restart skips the backoff, since the operator may have fixed
+/// the cause, but neither the authority's Retry-After nor the rate limits.
 final class OrderSchedule {
 
   private static final Backoff WAIT =
@@ -23,16 +21,14 @@ final class OrderSchedule {
   private static final Duration LONGEST_RETRY_AFTER = Duration.ofDays(7);
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(10);
 
-  /**
-   * The hourly budget of orders: Let's Encrypt allows five failed validations, and one more every
-   * 12 minutes.
-   */
+  /// The hourly budget of orders: Let's Encrypt allows five failed validations, and one more every
+  /// 12 minutes.
   private static final Budget HOURLY = new Budget(5, Duration.ofMinutes(15));
 
-  /** The daily budget of orders: Let's Encrypt suspends an account that keeps failing for weeks. */
+  /// The daily budget of orders: Let's Encrypt suspends an account that keeps failing for weeks.
   private static final Budget DAILY = new Budget(24, Duration.ofHours(2));
 
-  /** A token bucket whose whole state is the time at which it is full again. */
+  /// A token bucket whose whole state is the time at which it is full again.
   private record Budget(int size, Duration refill) {
 
     Instant spend(Instant fullAt, Instant now) {
@@ -53,7 +49,7 @@ final class OrderSchedule {
   private int failures;
   private @Nullable Warning failure;
 
-  /** The earliest time for an attempt that may take this many orders. */
+  /// The earliest time for an attempt that may take this many orders.
   Instant next(int orders) {
     return latest(
         retryAt, notBefore, HOURLY.allows(hourlyFullAt, orders), DAILY.allows(dailyFullAt, orders));
@@ -63,7 +59,7 @@ final class OrderSchedule {
     return failure;
   }
 
-  /** Whether the clock was set back since the last attempt, so that all times here are wrong. */
+  /// Whether the clock was set back since the last attempt, so that all times here are wrong.
   boolean isFromTheFuture(Instant now) {
     return lastAttempt.isAfter(now.plus(Duration.ofHours(1)));
   }
@@ -111,7 +107,7 @@ final class OrderSchedule {
         : json.put("code", failure.code().name()).put("detail", failure.detail());
   }
 
-  /** Throws an unchecked exception if the JSON is not that of {@link #toJson}. */
+  /// Throws an unchecked exception if the JSON is not that of [#toJson].
   static OrderSchedule of(JsonObject json) {
     OrderSchedule schedule = new OrderSchedule();
     schedule.lastAttempt = Instant.parse(json.getString("last_attempt"));

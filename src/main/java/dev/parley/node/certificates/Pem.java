@@ -28,14 +28,14 @@ import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
-/** Reads and writes keys and certificates as PEM. Bad content throws {@link MalformedException}. */
+/// Reads and writes keys and certificates as PEM. Bad content throws [MalformedException].
 final class Pem {
 
   static final int MAX_FILE_BYTES = 1 << 20;
 
   private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");
 
-  /** One PEM block. */
+  /// One PEM block.
   record Block(String label, String body) {
 
     byte[] bytes() {
@@ -64,10 +64,8 @@ final class Pem {
     return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
   }
 
-  /**
-   * Splits PEM text into blocks. An unterminated block is an error, since the file may be partly
-   * written.
-   */
+  /// Splits PEM text into blocks. An unterminated block is an error, since the file may be partly
+  /// written.
   static List<Block> blocks(String text) {
     List<Block> blocks = new ArrayList<>();
     Matcher begin = BEGIN.matcher(text);
@@ -82,7 +80,7 @@ final class Pem {
     return blocks;
   }
 
-  /** All certificates in their order; at least one. */
+  /// All certificates in their order; at least one.
   static List<X509Certificate> certificates(String text) {
     List<X509Certificate> found =
         blocks(text).stream()
@@ -105,7 +103,7 @@ final class Pem {
     }
   }
 
-  /** An RSA or EC key, in PKCS #8 or in the traditional form of OpenSSL. */
+  /// An RSA or EC key, in PKCS #8 or in the traditional form of OpenSSL.
   static PrivateKey privateKey(String text) {
     Block block =
         blocks(text).stream()

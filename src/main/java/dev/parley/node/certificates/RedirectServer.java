@@ -22,10 +22,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * The server on port 80, which serves ACME HTTP-01 challenges and redirects all other requests to
- * HTTPS.
- */
+/// The server on port 80, which serves ACME HTTP-01 challenges and redirects all other requests to
+/// HTTPS.
 final class RedirectServer {
 
   static final int MAX_CONNECTIONS = 128;
@@ -40,18 +38,16 @@ final class RedirectServer {
   private final Set<HttpConnection> connections = new LinkedHashSet<>();
   private volatile Map<String, String> answers = Map.of();
 
-  /**
-   * @param origin where to send people, such as {@code https://chat.example.org}. A request's Host
-   *     header only chooses a former name instead, so nobody can make the node redirect to another
-   *     site.
-   */
+  /// @param origin where to send people, such as `https://chat.example.org`. A request's Host
+  ///   header only chooses a former name instead, so nobody can make the node redirect to another
+  ///   site.
   RedirectServer(Vertx vertx, String origin, FormerUrls former) {
     this.vertx = vertx;
     this.origin = origin;
     this.former = former;
   }
 
-  /** Listens until the calling verticle is undeployed, and returns the port. */
+  /// Listens until the calling verticle is undeployed, and returns the port.
   Future<Integer> listen(String host, int port) {
     HttpServer server =
         vertx
@@ -65,12 +61,12 @@ final class RedirectServer {
     return ExclusiveAddress.listen(vertx, server, host, port).map(HttpServer::actualPort);
   }
 
-  /** Sets the responses to challenges, by token. Thread-safe. */
+  /// Sets the responses to challenges, by token. Thread-safe.
   void answerChallenges(Map<String, String> byToken) {
     answers = byToken;
   }
 
-  /** Evicts the oldest connection at the limit, so that idle ones cannot block ACME validation. */
+  /// Evicts the oldest connection at the limit, so that idle ones cannot block ACME validation.
   private void admit(HttpConnection connection) {
     ConnectionSettings.accepted(Channels.of(connection));
     RequestDecoder.install(connection, new HttpDecoderConfig());
@@ -100,10 +96,8 @@ final class RedirectServer {
     request.connection().close();
   }
 
-  /**
-   * Chooses the redirect target. A former domain is kept, since the browser may store an account
-   * under that origin.
-   */
+  /// Chooses the redirect target. A former domain is kept, since the browser may store an account
+  /// under that origin.
   private String originFor(HttpServerRequest request) {
     HostAndPort asked = request.authority();
     if (asked == null || asked.host().equalsIgnoreCase(URI.create(origin).getHost())) {

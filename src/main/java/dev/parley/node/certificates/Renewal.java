@@ -8,10 +8,8 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/**
- * When to renew one certificate: in the window that the authority suggests (ARI, RFC 9773), or else
- * after two thirds of its lifetime.
- */
+/// When to renew one certificate: in the window that the authority suggests (ARI, RFC 9773), or
+/// else after two thirds of its lifetime.
 final class Renewal {
 
   private static final Duration MIN_BACKOFF = Duration.ofHours(1);
@@ -38,15 +36,13 @@ final class Renewal {
     return renewAt;
   }
 
-  /** Whether the suggested renewal window (ARI) is due to be fetched. */
+  /// Whether the suggested renewal window (ARI) is due to be fetched.
   boolean shouldAsk(Instant now) {
     return !now.isBefore(askAt);
   }
 
-  /**
-   * @param suggested null if the authority has none, or did not respond
-   * @param retryAfter zero if the authority did not say when to ask again
-   */
+  /// @param suggested null if the authority has none, or did not respond
+  /// @param retryAfter zero if the authority did not say when to ask again
   void answered(@Nullable Window suggested, Duration retryAfter, Instant now) {
     Duration pause = retryAfter.isZero() ? DEFAULT_BACKOFF : retryAfter;
     pause = Collections.min(List.of(pause, MAX_BACKOFF));

@@ -29,26 +29,24 @@ import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.protocols.pbcast.STABLE;
 
-/**
- * Creates a clustered Vert.x. JGroups knows who is a member, Infinispan replicates who listens to
- * which address of the event bus, and Vert.x carries the messages. That takes two ports, and both
- * speak only mutual TLS.
- */
+/// Creates a clustered Vert.x. JGroups knows who is a member, Infinispan replicates who listens to
+/// which address of the event bus, and Vert.x carries the messages. That takes two ports, and both
+/// speak only mutual TLS.
 public final class Cluster {
 
   private static final long HEARTBEAT_MS = 1_000;
 
-  /** The failure detector's timeout. An excluded member rejoins when it responds again. */
+  /// The failure detector's timeout. An excluded member rejoins when it responds again.
   private static final long SILENCE_MS = 10_000;
 
-  /** How long a new member looks for the others, before it starts a cluster of its own. */
+  /// How long a new member looks for the others, before it starts a cluster of its own.
   private static final long SEARCH_MS = 3_000;
 
   private static final long RETRANSMIT_MS = 200;
 
   private Cluster() {}
 
-  /** Joins the cluster or creates it. Blocks for a few seconds. */
+  /// Joins the cluster or creates it. Blocks for a few seconds.
   public static Future<Vertx> join(VertxOptions options, ClusterOptions cluster) {
     DefaultCacheManager caches;
     try {
@@ -65,7 +63,7 @@ public final class Cluster {
         .onFailure(_ -> caches.stop());
   }
 
-  /** Checks the port in advance, because the libraries' bind error would not name the setting. */
+  /// Checks the port in advance, because the libraries' bind error would not name the setting.
   private static void requireFree(String host, int port, String setting) {
     try {
       new ServerSocket(port, 1, InetAddress.getByName(host)).close();
@@ -83,7 +81,7 @@ public final class Cluster {
     }
   }
 
-  /** JGroups' usual stack for TCP, without multicast and without FD_SOCK, which has no TLS. */
+  /// JGroups' usual stack for TCP, without multicast and without FD_SOCK, which has no TLS.
   private static JChannel channel(ClusterOptions cluster) throws Exception {
     return new JChannel(
             new TlsTransport(cluster.address(), cluster.secret().membersCertificate().context()),

@@ -6,14 +6,12 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 
-/**
- * Options of a clustered process.
- *
- * @param host the address on which both ports are opened, and at which the others reach them
- * @param port the port on which members find each other
- * @param busPort the port of the event bus; 0 for a free one
- * @param members where to look for other members; a name stands for all its addresses
- */
+/// Options of a clustered process.
+///
+/// @param host the address on which both ports are opened, and at which the others reach them
+/// @param port the port on which members find each other
+/// @param busPort the port of the event bus; 0 for a free one
+/// @param members where to look for other members; a name stands for all its addresses
 public record ClusterOptions(
     String host, int port, int busPort, List<HostPort> members, ClusterSecret secret) {
 

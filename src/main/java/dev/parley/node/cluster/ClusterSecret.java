@@ -6,13 +6,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/**
- * The shared secret of a cluster. Every member derives the same two TLS certificates from it, one
- * for each port, so that a connection to one port cannot be redirected to the other.
- */
+/// The shared secret of a cluster. Every member derives the same two TLS certificates from it, one
+/// for each port, so that a connection to one port cannot be redirected to the other.
 public final class ClusterSecret {
 
-  /** The minimum length of the cluster secret, to resist brute force. */
+  /// The minimum length of the cluster secret, to resist brute force.
   public static final int MIN_BYTES = 16;
 
   private final byte[] secret;
@@ -29,12 +27,12 @@ public final class ClusterSecret {
     return new ClusterSecret(secret.clone());
   }
 
-  /** Reads hex digits from a file that only its owner may read. */
+  /// Reads hex digits from a file that only its owner may read.
   public static ClusterSecret read(Path file) throws IOException {
     return of(HexSecretFile.read(file));
   }
 
-  /** The operator secret that all processes share, so that a command can ask any of them. */
+  /// The operator secret that all processes share, so that a command can ask any of them.
   public byte[] operatorSecret() {
     return derived("operator");
   }

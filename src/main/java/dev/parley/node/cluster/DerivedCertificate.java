@@ -45,13 +45,11 @@ import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
 import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
 
-/**
- * A self-signed TLS certificate and its P-256 key, both derived from a seed, so that all members of
- * a cluster have the same one.
- *
- * @param certificate X.509 in DER
- * @param key PKCS #8 in DER
- */
+/// A self-signed TLS certificate and its P-256 key, both derived from a seed, so that all members
+/// of a cluster have the same one.
+///
+/// @param certificate X.509 in DER
+/// @param key PKCS #8 in DER
 record DerivedCertificate(byte[] certificate, byte[] key) {
 
   private static final ECDomainParameters CURVE =
@@ -61,7 +59,7 @@ record DerivedCertificate(byte[] certificate, byte[] key) {
   private static final Time BEGIN = new Time(Date.from(Instant.parse("2000-01-01T00:00:00Z")));
   private static final Time END = new Time(Date.from(Instant.parse("2999-12-31T00:00:00Z")));
 
-  /** Reduces 512 bits modulo the order of the curve, which makes the bias negligible. */
+  /// Reduces 512 bits modulo the order of the curve, which makes the bias negligible.
   static DerivedCertificate of(byte[] seed, byte[] more) {
     BigInteger wide = new BigInteger(1, seed).shiftLeft(256).or(new BigInteger(1, more));
     BigInteger key = wide.mod(CURVE.getN().subtract(BigInteger.ONE)).add(BigInteger.ONE);
@@ -84,12 +82,12 @@ record DerivedCertificate(byte[] certificate, byte[] key) {
         .setKeyValue(pem("PRIVATE KEY", key));
   }
 
-  /** Trusts only this certificate. */
+  /// Trusts only this certificate.
   PemTrustOptions trust() {
     return new PemTrustOptions().addCertValue(pem("CERTIFICATE", certificate));
   }
 
-  /** Returns a TLS context that presents this certificate, and trusts no other. */
+  /// Returns a TLS context that presents this certificate, and trusts no other.
   SSLContext context() {
     try {
       Certificate own =

@@ -14,13 +14,11 @@ import org.jgroups.util.Responses;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Looks for members at a list of hosts. It resolves each name anew for every search and uses all
- * its addresses, so one name in DNS can stand for members that come and go.
- */
+/// Looks for members at a list of hosts. It resolves each name anew for every search and uses all
+/// its addresses, so one name in DNS can stand for members that come and go.
 final class MemberDiscovery extends TCPPING {
 
-  /** Limits the DNS results per host name, since each connection attempt uses a thread. */
+  /// Limits the DNS results per host name, since each connection attempt uses a thread.
   static final int MAX_ADDRESSES_PER_NAME = 64;
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberDiscovery.class);

@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Map;
 import org.jgroups.util.Util;
 
-/**
- * Accepted connections that have not finished their TLS handshake. If there are too many, the IP
- * address with the most loses its oldest, so a stranger cannot keep members out. Thread-safe.
- */
+/// Accepted connections that have not finished their TLS handshake. If there are too many, the IP
+/// address with the most loses its oldest, so a stranger cannot keep members out. Thread-safe.
 final class PendingHandshakes {
 
   static final int MAX_HANDSHAKES = 128;

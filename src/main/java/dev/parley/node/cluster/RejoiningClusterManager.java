@@ -18,16 +18,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The Infinispan cluster manager of Vert.x, extended to survive a network partition. When
- * partitions merge, Infinispan keeps only one side's event-bus subscriptions, so every member
- * registers its own again after each topology change.
- */
+/// The Infinispan cluster manager of Vert.x, extended to survive a network partition. When
+/// partitions merge, Infinispan keeps only one side's event-bus subscriptions, so every member
+/// registers its own again after each topology change.
 final class RejoiningClusterManager extends InfinispanClusterManager {
 
   private static final String ROUTES = "__vertx.subs";
 
-  /** The caches that the manager expects. */
+  /// The caches that the manager expects.
   static final List<String> CACHES = List.of(ROUTES, "__vertx.nodeInfo", "__vertx.haInfo");
 
   private static final long CHECK_EVERY_MS = 1_000;
@@ -44,7 +42,7 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
   private long checksSinceChange;
   private List<String> knownMembers = List.of();
 
-  /** The Infinispan topology in which this member last registered its subscriptions. */
+  /// The Infinispan topology in which this member last registered its subscriptions.
   private volatile int writtenIn = -1;
 
   RejoiningClusterManager(DefaultCacheManager caches) {
@@ -68,11 +66,9 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
     });
   }
 
-  /**
-   * Registers the subscriptions again if the topology id has changed, as it does in each step of a
-   * join, leave or merge. That can race with the merge and with the other members' writes, so it is
-   * repeated after 1, 2, 4 and more checks.
-   */
+  /// Registers the subscriptions again if the topology id has changed, as it does in each step of a
+  /// join, leave or merge. That can race with the merge and with the other members' writes, so it
+  /// is repeated after 1, 2, 4 and more checks.
   private void check() {
     if (!isActive() || getNodeInfo() == null) {
       return;
@@ -93,15 +89,13 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
     }
   }
 
-  /** The replicated map from an address to its subscriptions. */
+  /// The replicated map from an address to its subscriptions.
   AdvancedCache<String, Object> routes() {
     return caches.<String, Object>getCache(ROUTES).getAdvancedCache();
   }
 
-  /**
-   * Writes each entry back unchanged, so that every member gets an event and refreshes its cached
-   * route. Neither a state transfer nor a repeated subscription causes one.
-   */
+  /// Writes each entry back unchanged, so that every member gets an event and refreshes its cached
+  /// route. Neither a state transfer nor a repeated subscription causes one.
   private void refreshCachedRoutes() {
     AdvancedCache<String, Object> routes = routes();
     LocalizedCacheTopology topology = routes.getDistributionManager().getCacheTopology();
@@ -189,7 +183,7 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
         });
   }
 
-  /** Filters out the subscriptions of dead members, which can survive a network partition. */
+  /// Filters out the subscriptions of dead members, which can survive a network partition.
   private List<RegistrationInfo> ofMembers(List<RegistrationInfo> listeners) {
     if (listeners.isEmpty()) {
       return listeners;
@@ -198,7 +192,7 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
     return listeners.stream().filter(listener -> members.contains(listener.nodeId())).toList();
   }
 
-  /** Overridden because the inherited method uses an API that Infinispan 15 no longer has. */
+  /// Overridden because the inherited method uses an API that Infinispan 15 no longer has.
   @Override
   public List<String> getNodes() {
     return caches.getMembers().stream().map(Object::toString).toList();

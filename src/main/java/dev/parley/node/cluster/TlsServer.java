@@ -35,24 +35,22 @@ import org.jgroups.util.Util;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The connections of JGroups, in mutual TLS. A member sends on those that it has dialled, and reads
- * from those that it has accepted.
- *
- * <p>JGroups has a switch for TLS, but it then waits for each handshake in the one thread that
- * accepts, or that sends. One silent stranger would stop the cluster. Here each handshake has its
- * own thread and a deadline.
- */
+/// The connections of JGroups, in mutual TLS. A member sends on those that it has dialled, and
+/// reads from those that it has accepted.
+///
+/// JGroups has a switch for TLS, but it then waits for each handshake in the one thread that
+/// accepts, or that sends. One silent stranger would stop the cluster. Here each handshake has its
+/// own thread and a deadline.
 final class TlsServer extends TcpServer {
 
   static final String PROTOCOL = "TLSv1.3";
 
-  /** The send queue's capacity per connection. JGroups retransmits dropped messages. */
+  /// The send queue's capacity per connection. JGroups retransmits dropped messages.
   private static final int MAX_WAITING_MESSAGES = 64;
 
   private static final long HANDSHAKE_SECONDS = 10;
 
-  /** The idle timeout of a connection; healthy members send a heartbeat every second. */
+  /// The idle timeout of a connection; healthy members send a heartbeat every second.
   private static final long IDLE_MS = 60_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(TlsServer.class);
@@ -152,17 +150,15 @@ final class TlsServer extends TcpServer {
         .forEach(message -> write(connection, message, 0, message.length));
   }
 
-  /**
-   * Returns a member's TLS server name (SNI). Every other member rejects that name, so an attacker
-   * at a dead member's address cannot relay connections to a live one.
-   */
+  /// Returns a member's TLS server name (SNI). Every other member rejects that name, so an attacker
+  /// at a dead member's address cannot relay connections to a live one.
   static String name(Address member) {
     IpAddress address = (IpAddress) member;
     String host = HexFormat.of().formatHex(address.getIpAddress().getAddress());
     return host + "-" + address.getPort() + ".parley";
   }
 
-  /** JGroups sees a socket only after its handshake. */
+  /// JGroups sees a socket only after its handshake.
   private Connection open(SSLSocket socket, SSLParameters parameters) throws Exception {
     socket.setSSLParameters(parameters);
     socket.startHandshake();
@@ -183,10 +179,8 @@ final class TlsServer extends TcpServer {
     }
   }
 
-  /**
-   * Closes the outbound connections to members that have left. Inbound ones are closed by their
-   * peer, or time out.
-   */
+  /// Closes the outbound connections to members that have left. Inbound ones are closed by their
+  /// peer, or time out.
   @Override
   @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // The set is concurrent.
   public void retainAll(Collection<Address> members) {
@@ -207,9 +201,7 @@ final class TlsServer extends TcpServer {
     return timer.schedule(() -> Util.close(socket), HANDSHAKE_SECONDS, TimeUnit.SECONDS);
   }
 
-  /**
-   * Closes a rejected connection. The warning is limited to one a minute, to prevent log flooding.
-   */
+  /// Closes a rejected connection. The warning is limited to one a minute, to prevent log flooding.
   private void refuse(Socket socket, Exception failure) {
     Util.close(socket);
     boolean isBroken = failure.getCause() instanceof IOException;
@@ -226,10 +218,8 @@ final class TlsServer extends TcpServer {
     return warnings.tryTake(slowTime());
   }
 
-  /**
-   * Returns monotonic milliseconds slowed by a factor of 60, which turns a per-second limit into a
-   * per-minute one.
-   */
+  /// Returns monotonic milliseconds slowed by a factor of 60, which turns a per-second limit into a
+  /// per-minute one.
   private static long slowTime() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) / 60;
   }

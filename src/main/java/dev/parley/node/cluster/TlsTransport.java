@@ -14,7 +14,7 @@ import org.jgroups.protocols.BasicTCP;
 import org.jgroups.protocols.TCP;
 import org.jspecify.annotations.Nullable;
 
-/** The lowest layer of JGroups: its transport for TCP, on a {@link TlsServer}. */
+/// The lowest layer of JGroups: its transport for TCP, on a [TlsServer].
 final class TlsTransport extends BasicTCP {
 
   private final InetSocketAddress address;
@@ -36,10 +36,8 @@ final class TlsTransport extends BasicTCP {
     super.start();
   }
 
-  /**
-   * Reports an unreachable member as suspect, so that a killed process is detected at the next
-   * heartbeat. JGroups verifies the suspicion.
-   */
+  /// Reports an unreachable member as suspect, so that a killed process is detected at the next
+  /// heartbeat. JGroups verifies the suspicion.
   private void suspect(Address unreachable) {
     List<Address> suspects =
         List.copyOf(members).stream()

@@ -1,4 +1,4 @@
-/** Runs one node in several processes, over the clustered event bus of Vert.x. */
+/// Runs one node in several processes, over the clustered event bus of Vert.x.
 @NullMarked
 package dev.parley.node.cluster;
 

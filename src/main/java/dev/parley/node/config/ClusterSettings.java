@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the table {@code [cluster]} of the settings. */
+/// Reads the table `[cluster]` of the settings.
 final class ClusterSettings {
 
   private static final String LOOPBACK = "127.0.0.1";
@@ -22,7 +22,7 @@ final class ClusterSettings {
 
   private ClusterSettings() {}
 
-  /** Reads the cluster options; empty if clustering is off. */
+  /// Reads the cluster options; empty if clustering is off.
   static Optional<ClusterOptions> read(Settings settings) {
     boolean enabled = settings.flag("cluster.enabled", false);
     String host = settings.text("cluster.host", LOOPBACK);

@@ -15,14 +15,12 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The node settings that CLI commands need to work on its data, from the same sources as {@link
- * NodeConfig}. Parsing is lenient: errors are recorded and valid settings still apply, since an
- * operator needs the commands most when the node does not start.
- */
+/// The node settings that CLI commands need to work on its data, from the same sources as
+/// [NodeConfig]. Parsing is lenient: errors are recorded and valid settings still apply, since an
+/// operator needs the commands most when the node does not start.
 public final class DataSettings {
 
-  /** The name of the node's key in a data directory. */
+  /// The name of the node's key in a data directory.
   public static final String KEY_FILE = "node.key";
 
   private static final String DATA = NodeConfig.variable("data");
@@ -35,7 +33,7 @@ public final class DataSettings {
   private final BackupOptions backup;
   private final StoreOptions store;
 
-  /** Whether the sources name another data directory than the command does. */
+  /// Whether the sources name another data directory than the command does.
   private final boolean isOfAnotherNode;
 
   private DataSettings(@Nullable Path file, Map<String, String> environment, @Nullable Path named) {
@@ -56,12 +54,10 @@ public final class DataSettings {
     store = valid(() -> NodeConfig.store(settings, data), StoreOptions.at(data));
   }
 
-  /**
-   * Reads the settings for a data directory. If the file names another directory, it describes
-   * another node, and is not used. If the environment does, neither of them is used.
-   *
-   * @param named the directory that the user has named; null for that of the settings
-   */
+  /// Reads the settings for a data directory. If the file names another directory, it describes
+  /// another node, and is not used. If the environment does, neither of them is used.
+  ///
+  /// @param named the directory that the user has named; null for that of the settings
   public static DataSettings load(Map<String, String> environment, @Nullable Path named) {
     DataSettings all = new DataSettings(NodeConfig.file(environment), environment, named);
     if (!all.isOfAnotherNode) {
@@ -96,7 +92,7 @@ public final class DataSettings {
     }
   }
 
-  /** Returns the first invalid setting, which would abort a node's startup. */
+  /// Returns the first invalid setting, which would abort a node's startup.
   public @Nullable InvalidSettingException mistake() {
     return mistakes.isEmpty() ? null : mistakes.getFirst();
   }
@@ -109,15 +105,12 @@ public final class DataSettings {
     return keyFile;
   }
 
-  /** The directory of the scheduled backups. */
+  /// The directory of the scheduled backups.
   public @Nullable Path backups() {
     return backup.directory();
   }
 
-  /**
-   * Returns how many backups to keep in a directory. {@code backup.keep} applies only to {@link
-   * #backups}.
-   */
+  /// Returns how many backups to keep in a directory. `backup.keep` applies only to [#backups].
   public int keepIn(Path directory) {
     boolean isSet = settings.has("backup.keep") && backups() != null;
     return isSet && isSame(directory, requireNonNull(backups()))
@@ -129,7 +122,7 @@ public final class DataSettings {
     return store.minFreeDiskBytes();
   }
 
-  /** The store, with the node's network, retention and reserve of disk space. Blocks. */
+  /// The store, with the node's network, retention and reserve of disk space. Blocks.
   public StoreOptions store() {
     return NodeOptions.storeIn(data)
         .withRetention(store.retention())
@@ -137,7 +130,7 @@ public final class DataSettings {
         .withMinFreeDisk(store.minFreeDiskBytes());
   }
 
-  /** Environment variables that give another process these settings, in any working directory. */
+  /// Environment variables that give another process these settings, in any working directory.
   public Map<String, String> variables() {
     Map<String, Object> values = new HashMap<>();
     values.put("data", data.toAbsolutePath());

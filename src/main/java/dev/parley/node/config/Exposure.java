@@ -14,10 +14,10 @@ import java.net.SocketException;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/** Whether and where other machines can reach a process. */
+/// Whether and where other machines can reach a process.
 public final class Exposure {
 
-  /** A reserved documentation address (RFC 5737), used only to look up the default route. */
+  /// A reserved documentation address (RFC 5737), used only to look up the default route.
   private static final InetSocketAddress ANYWHERE = new InetSocketAddress("192.0.2.1", 9);
 
   private Exposure() {}
@@ -36,7 +36,7 @@ public final class Exposure {
     return new AccessPolicy(reason, bootstrap);
   }
 
-  /** The first setting that lets other machines reach the HTTP port, in words. */
+  /// The first setting that lets other machines reach the HTTP port, in words.
   public static @Nullable String byHttpPort(NodeOptions options) {
     String reason = options.roles().contains(NodeRole.HTTP) ? byHttp(options) : null;
     if (options.http().https().isOn()) {
@@ -49,10 +49,8 @@ public final class Exposure {
     return reason;
   }
 
-  /**
-   * Returns why other machines can reach the HTTP API. A router mounted by an application is
-   * assumed to be reachable, unless the node is local and so rejects other machines.
-   */
+  /// Returns why other machines can reach the HTTP API. A router mounted by an application is
+  /// assumed to be reachable, unless the node is local and so rejects other machines.
   private static @Nullable String byHttp(NodeOptions options) {
     HttpOptions http = options.http();
     if (http.trustForwardedFor()) {
@@ -76,12 +74,10 @@ public final class Exposure {
     return null;
   }
 
-  /**
-   * Returns the node's public URL: the configured one, or else the listener's. Blocks.
-   *
-   * @param port the HTTP port; not positive if unknown
-   * @param httpsPort the HTTPS port; not positive if unknown
-   */
+  /// Returns the node's public URL: the configured one, or else the listener's. Blocks.
+  ///
+  /// @param port the HTTP port; not positive if unknown
+  /// @param httpsPort the HTTPS port; not positive if unknown
   public static URI url(NodeOptions options, int port, int httpsPort) {
     if (options.membership().url() != null) {
       return options.membership().url();
@@ -94,7 +90,7 @@ public final class Exposure {
     return URI.create("http://" + HostPort.inUrl(reachable) + (port > 0 ? ":" + port : ""));
   }
 
-  /** The address from which this machine talks to others; loopback if it has no network. */
+  /// The address from which this machine talks to others; loopback if it has no network.
   private static String ownAddress() {
     try (DatagramSocket probe = new DatagramSocket()) {
       probe.connect(ANYWHERE);

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code domain} and the table {@code [https]}, and sets what follows from the domain. */
+/// Reads `domain` and the table `[https]`, and sets what follows from the domain.
 public final class HttpsSettings {
 
   static final String DOMAIN_RULE =
@@ -72,7 +72,7 @@ public final class HttpsSettings {
         email);
   }
 
-  /** Normalizes a host name or an IP address as browsers do; returns null if it is invalid. */
+  /// Normalizes a host name or an IP address as browsers do; returns null if it is invalid.
   static @Nullable String domain(String text) {
     InetAddress address = NetUtil.createInetAddressFromIpAddressString(text);
     if (address != null) {
@@ -86,7 +86,7 @@ public final class HttpsSettings {
     }
   }
 
-  /** Derives defaults: the public URL from the domain, and the Web Push contact from that URL. */
+  /// Derives defaults: the public URL from the domain, and the Web Push contact from that URL.
   public static NodeOptions followDomain(NodeOptions options) {
     HttpsOptions https = options.http().https();
     NodeOptions result = options;
@@ -119,7 +119,7 @@ public final class HttpsSettings {
     }
   }
 
-  /** Says why the HTTPS port cannot be opened, and what to do. */
+  /// Says why the HTTPS port cannot be opened, and what to do.
   public static CannotStartException cannotListen(PortUnavailableException failure) {
     String reason =
         switch (failure.reason()) {

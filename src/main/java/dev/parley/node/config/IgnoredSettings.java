@@ -10,19 +10,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/**
- * Settings that differ from their defaults, but have no effect.
- *
- * @param at the kinds of node that ignore them; only a node that has started knows its kind
- * @param advice why that is, and what to do instead
- */
+/// Settings that differ from their defaults, but have no effect.
+///
+/// @param at the kinds of node that ignore them; only a node that has started knows its kind
+/// @param advice why that is, and what to do instead
 public record IgnoredSettings(List<String> names, Set<Access> at, String advice) {
 
   String text() {
     return "this node ignores " + String.join(", ", names) + ": " + advice;
   }
 
-  /** Marks the settings that have no effect with these options. Extensions mark their own. */
+  /// Marks the settings that have no effect with these options. Extensions mark their own.
   static void mark(Settings settings, NodeOptions options, boolean inCluster) {
     byAccess(settings);
     byHttp(settings, options.http());

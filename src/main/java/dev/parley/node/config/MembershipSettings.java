@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the settings that say who may use a node, and what it is called. */
+/// Reads the settings that say who may use a node, and what it is called.
 final class MembershipSettings {
 
   private static final int NODE_NAME_BYTES = 32;
@@ -39,7 +39,7 @@ final class MembershipSettings {
         visible(settings, "first_group", defaults.firstGroup(), NETWORK_NAME_BYTES));
   }
 
-  /** Parses the join link. The error omits the value, since the link is a secret. */
+  /// Parses the join link. The error omits the value, since the link is a secret.
   private static @Nullable JoinLink join(String text) {
     try {
       return text.isEmpty() ? null : JoinLink.parse(text);

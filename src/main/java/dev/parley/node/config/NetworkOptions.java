@@ -17,24 +17,22 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * Options of the peer-to-peer part. Immutable; start from {@link #DEFAULT}.
- *
- * @param listen addresses to listen on, by default loopback; port 0 for a free one; empty to dial
- *     only
- * @param announce addresses to advertise to peers; empty to use {@code listen}
- * @param webSocket whether peers may connect through the HTTP port
- * @param bootstrap the first peers to dial, each with its {@code /p2p/…}, which an address of
- *     WebSocket may leave out: see {@link Multiaddr#ofUrl}
- * @param kademlia whether to find more peers by Kademlia
- * @param rememberPeers whether to save known peers for the next start
- * @param shareLocalAddresses whether to exchange private addresses with peers in public networks
- * @param limits limits of the connections
- * @param rules which peers and networks are allowed
- * @param sharedNetworks networks in which many peers may have the same address
- * @param syncInterval how often records are compared with a peer when nothing differs
- * @param peerKibPerSecond how fast one peer may bring new records to an open node; 0 for no limit
- */
+/// Options of the peer-to-peer part. Immutable; start from [#DEFAULT].
+///
+/// @param listen addresses to listen on, by default loopback; port 0 for a free one; empty to dial
+///   only
+/// @param announce addresses to advertise to peers; empty to use `listen`
+/// @param webSocket whether peers may connect through the HTTP port
+/// @param bootstrap the first peers to dial, each with its `/p2p/…`, which an address of WebSocket
+///   may leave out: see [Multiaddr#ofUrl]
+/// @param kademlia whether to find more peers by Kademlia
+/// @param rememberPeers whether to save known peers for the next start
+/// @param shareLocalAddresses whether to exchange private addresses with peers in public networks
+/// @param limits limits of the connections
+/// @param rules which peers and networks are allowed
+/// @param sharedNetworks networks in which many peers may have the same address
+/// @param syncInterval how often records are compared with a peer when nothing differs
+/// @param peerKibPerSecond how fast one peer may bring new records to an open node; 0 for no limit
 public record NetworkOptions(
     List<Multiaddr> listen,
     List<Multiaddr> announce,
@@ -49,29 +47,25 @@ public record NetworkOptions(
     Duration syncInterval,
     int peerKibPerSecond) {
 
-  /** The values of the setting {@code p2p.websocket}. */
+  /// The values of the setting `p2p.websocket`.
   public enum WebSocketMode {
-    /** On, unless that would let strangers copy the records of an open node. */
+    /// On, unless that would let strangers copy the records of an open node.
     AUTO,
     ON,
     OFF
   }
 
-  /** The highest configurable bandwidth limit: 1 GiB/s, effectively unlimited. */
+  /// The highest configurable bandwidth limit: 1 GiB/s, effectively unlimited.
   static final int HIGHEST_KIB_PER_SECOND = 1 << 20;
 
   public static final int MAX_ADDRESSES = 64;
 
-  /**
-   * The lowest configurable connection limit. Kademlia protects 20 connections, and would redial
-   * those that a lower limit closes.
-   */
+  /// The lowest configurable connection limit. Kademlia protects 20 connections, and would redial
+  /// those that a lower limit closes.
   static final int MIN_CONNECTIONS = 30;
 
-  /**
-   * Loopback, private and link-local networks. A proxy in front of containers has one address for
-   * all peers, and remote attackers cannot use these addresses.
-   */
+  /// Loopback, private and link-local networks. A proxy in front of containers has one address for
+  /// all peers, and remote attackers cannot use these addresses.
   private static final List<IpNetwork> LOCAL_NETWORKS =
       Stream.of(
               "127.0.0.0/8",
@@ -103,7 +97,7 @@ public record NetworkOptions(
           Duration.ofSeconds(5),
           256);
 
-  /** Throws {@link MalformedException} for an address that cannot be used. */
+  /// Throws [MalformedException] for an address that cannot be used.
   public NetworkOptions {
     listen = listen.stream().map(NetworkOptions::listening).toList();
     announce = announce.stream().map(NetworkOptions::announced).toList();
@@ -154,28 +148,26 @@ public record NetworkOptions(
     return address;
   }
 
-  /** The listen addresses that other machines can connect to. */
+  /// The listen addresses that other machines can connect to.
   public List<Multiaddr> listenBeyondLoopback() {
     return listen.stream().filter(address -> !Reach.isLoopback(address)).toList();
   }
 
-  /** Whether nodes on other machines can become peers, whatever their peer id. */
+  /// Whether nodes on other machines can become peers, whatever their peer id.
   public boolean isOpenToStrangers() {
     boolean reachable =
         !listenBeyondLoopback().isEmpty() || !listen.isEmpty() && !announce.isEmpty();
     return reachable && rules.allowedPeers().isEmpty() || dialsStrangers();
   }
 
-  /** Whether this node looks for nodes on other machines and dials them, whatever their peer id. */
+  /// Whether this node looks for nodes on other machines and dials them, whatever their peer id.
   public boolean dialsStrangers() {
     boolean searches = kademlia && !bootstrap.stream().allMatch(Reach::isLoopback);
     return searches && rules.allowedPeers().isEmpty();
   }
 
-  /**
-   * Restricts a local node to loopback peers. Discovery or the saved address book could otherwise
-   * lead to other machines.
-   */
+  /// Restricts a local node to loopback peers. Discovery or the saved address book could otherwise
+  /// lead to other machines.
   public NetworkOptions onLoopbackOnly() {
     return withRules(rules.withAllowedNetworks(LOOPBACK));
   }
@@ -196,16 +188,14 @@ public record NetworkOptions(
         .withShareLocalAddresses(shareLocalAddresses);
   }
 
-  /**
-   * The bandwidth limit of an open node. Peer ids are free, so the peers of one machine share it,
-   * except in the shared networks.
-   */
+  /// The bandwidth limit of an open node. Peer ids are free, so the peers of one machine share it,
+  /// except in the shared networks.
   public PeerByteLimit byteLimit(Host host) {
     return new PeerByteLimit(
         peerKibPerSecond, host.loop()::now, new PeerQuotaKeys(host, sharedNetworks));
   }
 
-  /** Adds the networks that are exempt from the IP colocation penalty to gossip's score options. */
+  /// Adds the networks that are exempt from the IP colocation penalty to gossip's score options.
   public ScoreOptions scoring(ScoreOptions options) {
     return options.withColocationAllowed(sharedNetworks);
   }
@@ -228,7 +218,7 @@ public record NetworkOptions(
     return copy.toOptions();
   }
 
-  /** A mutable copy of the options, for the {@code with} methods. */
+  /// A mutable copy of the options, for the `with` methods.
   private final class Copy {
     List<Multiaddr> listen = listen();
     List<Multiaddr> announce = announce();

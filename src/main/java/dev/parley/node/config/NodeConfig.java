@@ -41,16 +41,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The settings of a node: built-in defaults, then a TOML file, then {@code PARLEY_…} variables,
- * then flags.
- *
- * @param options the options of the node
- * @param cluster how its Vert.x joins a cluster; empty if it does not
- * @param logLevel the level of all loggers
- * @param jsonLog whether log lines are JSON objects
- * @param ignored the settings that may have no effect
- */
+/// The settings of a node: built-in defaults, then a TOML file, then `PARLEY_…` variables, then
+/// flags.
+///
+/// @param options the options of the node
+/// @param cluster how its Vert.x joins a cluster; empty if it does not
+/// @param logLevel the level of all loggers
+/// @param jsonLog whether log lines are JSON objects
+/// @param ignored the settings that may have no effect
 public record NodeConfig(
     NodeOptions options,
     Optional<ClusterOptions> cluster,
@@ -58,7 +56,7 @@ public record NodeConfig(
     boolean jsonLog,
     List<IgnoredSettings> ignored) {
 
-  /** The configuration file that is read if it exists and no other is given. */
+  /// The configuration file that is read if it exists and no other is given.
   public static final Path DEFAULT_FILE = Path.of("conf", "node.toml");
 
   private static final String VARIABLE = "PARLEY_";
@@ -69,10 +67,10 @@ public record NodeConfig(
   private static final Pattern CONTACT = Pattern.compile("(mailto:|https://)\\S+");
   private static final Set<String> LEVELS = Set.of("error", "warn", "info", "debug", "trace");
 
-  /** The tables that configure the whole process, which an embedded node leaves alone. */
+  /// The tables that configure the whole process, which an embedded node leaves alone.
   private static final List<String> PROCESS_TABLES = List.of("log", "cluster");
 
-  /** A token bucket holds the requests of this many seconds. */
+  /// A token bucket holds the requests of this many seconds.
   private static final int BURST_SECONDS = 5;
 
   private enum LogFormat {
@@ -80,15 +78,13 @@ public record NodeConfig(
     JSON
   }
 
-  /**
-   * Reads the settings.
-   *
-   * @param file a TOML file, null for that of {@code PARLEY_CONFIG}, or else {@link #DEFAULT_FILE}
-   *     if there is one
-   * @param environment environment variables; only {@code PARLEY_…} and declared aliases are used
-   * @param flags values by the name of the setting, such as {@code http.port}
-   * @throws InvalidSettingException for the first invalid setting
-   */
+  /// Reads the settings.
+  ///
+  /// @param file a TOML file, null for that of `PARLEY_CONFIG`, or else [#DEFAULT_FILE] if there is
+  ///   one
+  /// @param environment environment variables; only `PARLEY_…` and declared aliases are used
+  /// @param flags values by the name of the setting, such as `http.port`
+  /// @throws InvalidSettingException for the first invalid setting
   public static NodeConfig load(
       @Nullable Path file, Map<String, String> environment, Map<String, String> flags) {
     Settings settings = new Settings();
@@ -100,7 +96,7 @@ public record NodeConfig(
     return read(settings);
   }
 
-  /** The lines for the log about the settings that a node with this access ignores. */
+  /// The lines for the log about the settings that a node with this access ignores.
   public List<String> ignoredAt(Access access) {
     return ignored.stream()
         .filter(one -> one.at().contains(access))
@@ -108,7 +104,7 @@ public record NodeConfig(
         .toList();
   }
 
-  /** The file to read unless a flag names one. */
+  /// The file to read unless a flag names one.
   static @Nullable Path file(Map<String, String> environment) {
     String named = environment.getOrDefault(FILE_VARIABLE, "");
     if (!named.isEmpty()) {
@@ -121,7 +117,7 @@ public record NodeConfig(
     return VARIABLE + name.replace('.', '_').toUpperCase(Locale.ROOT);
   }
 
-  /** See {@link NodeOptions#fromJson}. */
+  /// See [NodeOptions#fromJson].
   static NodeOptions options(JsonObject json) {
     for (String table : PROCESS_TABLES) {
       if (json.fieldNames().stream().anyMatch(name -> (name + ".").startsWith(table + "."))) {
@@ -205,10 +201,8 @@ public record NodeConfig(
     return items;
   }
 
-  /**
-   * Ignores unknown variables, because container platforms add some with the same prefix; but one
-   * that is almost the name of a setting is reported as a typo.
-   */
+  /// Ignores unknown variables, because container platforms add some with the same prefix; but one
+  /// that is almost the name of a setting is reported as a typo.
   static void readEnvironment(Map<String, String> environment, Settings settings) {
     settings.readVariableAliases(environment);
     Set<String> variables = new TreeSet<>();
@@ -294,7 +288,7 @@ public record NodeConfig(
     return roles;
   }
 
-  /** The roles that are not those of an extension. */
+  /// The roles that are not those of an extension.
   private static Set<NodeRole> ownRoles(List<String> names) {
     Set<NodeRole> roles = EnumSet.allOf(NodeRole.class);
     roles.removeIf(role -> !names.contains(role.wireName()));
@@ -334,7 +328,7 @@ public record NodeConfig(
         pool(settings));
   }
 
-  /** Reads the pool settings. Errors omit the secret's value. */
+  /// Reads the pool settings. Errors omit the secret's value.
   private static PoolOptions pool(Settings settings) {
     int drain = settings.integer("http.drain_seconds", 0, 0, 300);
     String secret = settings.text("http.pool_secret", "").strip();
@@ -383,9 +377,7 @@ public record NodeConfig(
         .withTimes(idle, Collections.min(List.of(idle, defaults.request())));
   }
 
-  /**
-   * Limits the event streams per IP address, reserving a quarter of its connections for requests.
-   */
+  /// Limits the event streams per IP address, reserving a quarter of its connections for requests.
   private static EventStreamLimits streams(HttpLimits limits, EventStreamLimits defaults) {
     int connections = limits.connectionsPerIp();
     return defaults.withCounts(defaults.perUser(), connections - connections / 4);

@@ -18,22 +18,22 @@ import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The data directory of a node and its key file. Methods block on disk I/O. */
+/// The data directory of a node and its key file. Methods block on disk I/O.
 public final class NodeFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeFiles.class);
 
-  /** Exists in a data directory until a restore into it has finished. */
+  /// Exists in a data directory until a restore into it has finished.
   public static final String RESTORE_MARKER = "restoring";
 
   private NodeFiles() {}
 
-  /** Whether a restore into this data directory is running, or was interrupted. */
+  /// Whether a restore into this data directory is running, or was interrupted.
   public static boolean hasUnfinishedRestore(Path data) {
     return Files.exists(data.resolve(RESTORE_MARKER));
   }
 
-  /** Creates the data directory if it is missing. Only its owner may read the messages in it. */
+  /// Creates the data directory if it is missing. Only its owner may read the messages in it.
   public static void requireDirectory(Path data) {
     if (hasUnfinishedRestore(data)) {
       throw new CannotStartException(
@@ -61,10 +61,8 @@ public final class NodeFiles {
     }
   }
 
-  /**
-   * Whether the database is missing although the node has run before. Logs that, because the
-   * operator may have a backup.
-   */
+  /// Whether the database is missing although the node has run before. Logs that, because the
+  /// operator may have a backup.
   public static boolean hasLostRecords(NodeOptions options) {
     Path database = options.store().directory();
     boolean hasRecords = Repair.isPossible(database);
@@ -78,11 +76,9 @@ public final class NodeFiles {
     return hasRunBefore && !hasRecords;
   }
 
-  /**
-   * Loads the node's key. A missing key is created only by a process with the store: another
-   * process with a new key would be another node, without records. The key must be a secp256k1 key,
-   * because records name nodes by such keys.
-   */
+  /// Loads the node's key. A missing key is created only by a process with the store: another
+  /// process with a new key would be another node, without records. The key must be a secp256k1
+  /// key, because records name nodes by such keys.
   public static PrivateKey key(NodeOptions options) {
     Path file = options.keyFile();
     boolean lost = !Files.exists(file) && Files.exists(NodeOptions.database(options.data()));

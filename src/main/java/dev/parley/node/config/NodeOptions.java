@@ -23,28 +23,26 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All options of a node, including those that {@link ParleyOptions} sets only from JSON. Immutable;
- * start from {@link #at} or {@link #fromJson}.
- *
- * @param data the data directory
- * @param keyFile the file of the node's key, created on the first start
- * @param roles the parts of the node that this process runs; may be empty if it has an extension
- * @param http options of the HTTP server
- * @param push notifications of browsers whose web client is closed
- * @param turn the TURN server for calls
- * @param store options of the store
- * @param backup the backups that the node makes by itself
- * @param network options of the peer-to-peer part
- * @param membership who may use the node, and what it is called
- * @param extensions optional servers that run with the node
- * @param operators the users who may operate the node over HTTP; if there are none, the first one
- *     who enters {@link Parley#operatorCode()} becomes the operator. At a private node, the admins
- *     are operators too, and there is no code
- * @param log changes the log level for operators; null if they cannot
- * @param clock the source of time
- * @param meterRegistry the registry of the host application
- */
+/// All options of a node, including those that [ParleyOptions] sets only from JSON. Immutable;
+/// start from [#at] or [#fromJson].
+///
+/// @param data the data directory
+/// @param keyFile the file of the node's key, created on the first start
+/// @param roles the parts of the node that this process runs; may be empty if it has an extension
+/// @param http options of the HTTP server
+/// @param push notifications of browsers whose web client is closed
+/// @param turn the TURN server for calls
+/// @param store options of the store
+/// @param backup the backups that the node makes by itself
+/// @param network options of the peer-to-peer part
+/// @param membership who may use the node, and what it is called
+/// @param extensions optional servers that run with the node
+/// @param operators the users who may operate the node over HTTP; if there are none, the first one
+///   who enters [Parley#operatorCode()] becomes the operator. At a private node, the admins are
+///   operators too, and there is no code
+/// @param log changes the log level for operators; null if they cannot
+/// @param clock the source of time
+/// @param meterRegistry the registry of the host application
 public record NodeOptions(
     Path data,
     Path keyFile,
@@ -69,7 +67,7 @@ public record NodeOptions(
     extensions = List.copyOf(extensions);
   }
 
-  /** The defaults, with all files below {@code data}. */
+  /// The defaults, with all files below `data`.
   public static NodeOptions at(Path data) {
     return new NodeOptions(
         data,
@@ -97,7 +95,7 @@ public record NodeOptions(
     return data.resolve("db");
   }
 
-  /** The default options of the store in a data directory, with its network. Blocks. */
+  /// The default options of the store in a data directory, with its network. Blocks.
   public static StoreOptions storeIn(Path data) {
     return StoreOptions.at(database(data)).withNetwork(NetworkFile.networkOf(data));
   }
@@ -193,7 +191,7 @@ public record NodeOptions(
     return copy.toOptions();
   }
 
-  /** A mutable copy of the options, for the {@code with} methods. */
+  /// A mutable copy of the options, for the `with` methods.
   private final class Copy {
 
     Path data = data();

@@ -16,35 +16,31 @@ import java.security.SecureRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The operator key of the commands that run on a node's own machine. It derives from the node's key
- * and from a secret in the data directory that no backup contains, so a stolen backup gives no
- * operator access.
- */
+/// The operator key of the commands that run on a node's own machine. It derives from the node's
+/// key and from a secret in the data directory that no backup contains, so a stolen backup gives no
+/// operator access.
 public final class OperatorKey {
 
-  /** The name of the secret's file in a data directory. */
+  /// The name of the secret's file in a data directory.
   public static final String SECRET_FILE = "operator.secret";
 
   private static final Logger LOG = LoggerFactory.getLogger(OperatorKey.class);
 
   private static final int SECRET_BYTES = 32;
 
-  /** Domain separation: a signature by one key is never valid for the other. */
+  /// Domain separation: a signature by one key is never valid for the other.
   private static final byte[] PURPOSE = "parley operator v2 ".getBytes(StandardCharsets.UTF_8);
 
   private OperatorKey() {}
 
-  /**
-   * Returns the key that the node of a data directory obeys. Without a secret, no node is running
-   * there, and the result is a key that none obeys. Blocks on disk I/O.
-   */
+  /// Returns the key that the node of a data directory obeys. Without a secret, no node is running
+  /// there, and the result is a key that none obeys. Blocks on disk I/O.
   public static SigningKey read(PrivateKey node, Path data) throws IOException {
     Path file = data.resolve(SECRET_FILE);
     return Files.notExists(file) ? SigningKey.random() : derive(node, readSecret(file));
   }
 
-  /** Like {@link #read}, but replaces a missing or damaged secret. Never fails. */
+  /// Like [#read], but replaces a missing or damaged secret. Never fails.
   public static SigningKey readOrCreate(PrivateKey node, Path data) {
     try {
       return derive(node, readSecret(data.resolve(SECRET_FILE)));
@@ -56,7 +52,7 @@ public final class OperatorKey {
     }
   }
 
-  /** Saves the secret. After a failure, the node runs, but obeys no command of its machine. */
+  /// Saves the secret. After a failure, the node runs, but obeys no command of its machine.
   public static void saveSecret(Path data, byte[] secret) {
     Path file = data.resolve(SECRET_FILE);
     try {

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Reads the table {@code [p2p]} of the settings. */
+/// Reads the table `[p2p]` of the settings.
 final class P2pSettings {
 
   private static final int MAX_CONNECTIONS = 100_000;

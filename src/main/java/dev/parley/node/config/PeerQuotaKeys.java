@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Maps a peer to its bandwidth-limit key: its IP address, or its peer id in a shared network. */
+/// Maps a peer to its bandwidth-limit key: its IP address, or its peer id in a shared network.
 final class PeerQuotaKeys implements Function<String, Object>, PeerListener {
 
-  /** The cache size. Disconnected peers stay cached, since their records may still be queued. */
+  /// The cache size. Disconnected peers stay cached, since their records may still be queued.
   private static final int MAX_PEERS = 4_096;
 
   private final List<IpNetwork> sharedNetworks;

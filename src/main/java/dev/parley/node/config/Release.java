@@ -4,12 +4,10 @@ import dev.parley.node.site.Resources;
 import java.time.Instant;
 import java.util.List;
 
-/** A version of Parley, with its release time. */
+/// A version of Parley, with its release time.
 public record Release(String version, Instant time) {
 
-  /**
-   * This build. It is not read from the manifest, which may be that of an embedding application.
-   */
+  /// This build. It is not read from the manifest, which may be that of an embedding application.
   public static final Release CURRENT = read();
 
   private static Release read() {

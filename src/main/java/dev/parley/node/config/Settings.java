@@ -19,29 +19,25 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Settings by name, as text. Later sources replace earlier ones. Each read validates the value, and
- * its error says the name, the source and what would be valid.
- */
+/// Settings by name, as text. Later sources replace earlier ones. Each read validates the value,
+/// and its error says the name, the source and what would be valid.
 public final class Settings {
 
-  /**
-   * @param items null unless the source has a list
-   */
+  /// @param items null unless the source has a list
   private record Entry(String value, @Nullable List<String> items, String source) {}
 
-  /** The source of settings that come from a JSON object. */
+  /// The source of settings that come from a JSON object.
   static final String JSON = "JSON";
 
   private final Map<String, Entry> entries = new LinkedHashMap<>();
   private final Set<String> known = new TreeSet<>();
 
-  /** The names that were read with another value than their default. */
+  /// The names that were read with another value than their default.
   private final Set<String> changed = new TreeSet<>();
 
   private final List<IgnoredSettings> ignored = new ArrayList<>();
 
-  /** Environment variables of other software, by the name of the setting that they set. */
+  /// Environment variables of other software, by the name of the setting that they set.
   private final Map<String, String> variableAliases = new LinkedHashMap<>();
 
   Settings() {}
@@ -63,7 +59,7 @@ public final class Settings {
     return text == null ? otherwise : compared(name, text, otherwise);
   }
 
-  /** Notes whether the value differs from the default, and returns it. */
+  /// Notes whether the value differs from the default, and returns it.
   private <T> T compared(String name, T value, @Nullable T otherwise) {
     if (!value.equals(otherwise)) {
       changed.add(name);
@@ -162,11 +158,9 @@ public final class Settings {
     return Arrays.stream(text.split(",")).map(String::trim).filter(s -> !s.isEmpty()).toList();
   }
 
-  /**
-   * Parses each item of a list.
-   *
-   * @param kind the kind of the items for the error, in the plural
-   */
+  /// Parses each item of a list.
+  ///
+  /// @param kind the kind of the items for the error, in the plural
   public <T> List<T> list(String name, List<T> otherwise, Function<String, T> parse, String kind) {
     List<String> texts = items(name);
     if (texts == null) {
@@ -198,7 +192,7 @@ public final class Settings {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns the error for a setting. It quotes the value, unless that is a secret. */
+  /// Returns the error for a setting. It quotes the value, unless that is a secret.
   public InvalidSettingException wrong(String name, @Nullable String what) {
     Entry entry = entries.get(name);
     return new InvalidSettingException(
@@ -208,18 +202,16 @@ public final class Settings {
                 Locale.ROOT, "%s = %s (%s) %s", name, entry.value(), entry.source(), what));
   }
 
-  /**
-   * Marks settings as having no effect, so that the node names them at its start. Read them first:
-   * those that are at their defaults are left out.
-   *
-   * @param advice why they have none, and what to do instead
-   * @param names a name that ends with a dot stands for its whole table
-   */
+  /// Marks settings as having no effect, so that the node names them at its start. Read them first:
+  /// those that are at their defaults are left out.
+  ///
+  /// @param advice why they have none, and what to do instead
+  /// @param names a name that ends with a dot stands for its whole table
   public void ignore(String advice, String... names) {
     ignoreAt(Set.of(Access.values()), advice, names);
   }
 
-  /** Marks settings as having no effect in the given access modes. */
+  /// Marks settings as having no effect in the given access modes.
   void ignoreAt(Set<Access> at, String advice, String... names) {
     List<String> found = changed.stream().filter(name -> isAmong(name, names)).toList();
     if (!found.isEmpty()) {
@@ -236,15 +228,13 @@ public final class Settings {
     return List.copyOf(ignored);
   }
 
-  /**
-   * Declares a second environment variable for a setting. It overrides the file; the setting's
-   * {@code PARLEY_…} variable and its flag override it.
-   */
+  /// Declares a second environment variable for a setting. It overrides the file; the setting's
+  /// `PARLEY_…` variable and its flag override it.
   public void declareVariableAlias(String name, String variable) {
     variableAliases.put(name, variable);
   }
 
-  /** Applies the declared aliases that are set and not blank. */
+  /// Applies the declared aliases that are set and not blank.
   void readVariableAliases(Map<String, String> environment) {
     variableAliases.forEach((name, variable) -> {
       String value = environment.getOrDefault(variable, "");
@@ -254,17 +244,17 @@ public final class Settings {
     });
   }
 
-  /** Returns the names of the settings read so far. */
+  /// Returns the names of the settings read so far.
   Set<String> known() {
     return Set.copyOf(known);
   }
 
-  /** Whether a name is the TOML table of some known setting. */
+  /// Whether a name is the TOML table of some known setting.
   boolean isTable(String name) {
     return known.stream().anyMatch(other -> other.startsWith(name + "."));
   }
 
-  /** Rejects settings that were never read, so that no typo is ignored. */
+  /// Rejects settings that were never read, so that no typo is ignored.
   void refuseUnknown() {
     for (Map.Entry<String, Entry> entry : entries.entrySet()) {
       if (!known.contains(entry.getKey())) {

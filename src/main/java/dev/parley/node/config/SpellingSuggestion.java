@@ -4,16 +4,14 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the name that was probably meant by a misspelled one. */
+/// Finds the name that was probably meant by a misspelled one.
 final class SpellingSuggestion {
 
   private static final int MAX_DISTANCE = 2;
 
   private SpellingSuggestion() {}
 
-  /**
-   * Suggests a setting with the same name in another table, or else one with a similar spelling.
-   */
+  /// Suggests a setting with the same name in another table, or else one with a similar spelling.
   static Optional<String> of(String name, Set<String> names) {
     return names.stream()
         .filter(candidate -> last(candidate).equals(last(name)))
@@ -21,7 +19,7 @@ final class SpellingSuggestion {
         .or(() -> typo(name, names));
   }
 
-  /** A name that differs in at most two letters. */
+  /// A name that differs in at most two letters.
   static Optional<String> typo(String name, Set<String> names) {
     return names.stream()
         .filter(candidate -> distance(name, candidate) <= MAX_DISTANCE)
@@ -32,7 +30,7 @@ final class SpellingSuggestion {
     return name.substring(name.lastIndexOf('.') + 1);
   }
 
-  /** The Levenshtein distance. */
+  /// The Levenshtein distance.
   private static int distance(String a, String b) {
     int[] row = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) {

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the table {@code [turn]} of the settings. Errors omit the secret. */
+/// Reads the table `[turn]` of the settings. Errors omit the secret.
 public final class TurnSettings {
 
   private static final String URLS = "turn.urls";
@@ -28,7 +28,7 @@ public final class TurnSettings {
 
   private static final int MAX_FILE_BYTES = 1024;
 
-  /** Any member could brute-force a short secret offline, from a credential. */
+  /// Any member could brute-force a short secret offline, from a credential.
   private static final Pattern SECRET_FORM = Pattern.compile("[ -~]{16,256}");
 
   private TurnSettings() {}
@@ -64,7 +64,7 @@ public final class TurnSettings {
     return new TurnOptions(urls, backend, checked(secret, SECRET), null);
   }
 
-  /** Returns the options with the secret from their file, if they name one. Blocks. */
+  /// Returns the options with the secret from their file, if they name one. Blocks.
   public static TurnOptions loadSecret(TurnOptions options) {
     Path file = options.secretFile();
     if (file == null) {

@@ -13,10 +13,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The file in the data directory from which CLI commands learn the node's URL. Methods block on
- * disk I/O.
- */
+/// The file in the data directory from which CLI commands learn the node's URL. Methods block on
+/// disk I/O.
 public final class UrlFile {
 
   private static final Logger LOG = LoggerFactory.getLogger(UrlFile.class);
@@ -26,7 +24,7 @@ public final class UrlFile {
 
   private UrlFile() {}
 
-  /** The URL at which this machine reaches a listener. A browser cannot open a wildcard address. */
+  /// The URL at which this machine reaches a listener. A browser cannot open a wildcard address.
   public static String localUrl(String host, int port) {
     return "http://" + (isWildcard(host) ? "127.0.0.1" : HostPort.inUrl(host)) + ":" + port;
   }
@@ -35,11 +33,9 @@ public final class UrlFile {
     return WILDCARDS.contains(host);
   }
 
-  /**
-   * Saves the URL. A failure is only logged, since a node with a full disk must still start.
-   *
-   * @param url empty if the process has none
-   */
+  /// Saves the URL. A failure is only logged, since a node with a full disk must still start.
+  ///
+  /// @param url empty if the process has none
   public static void write(Path data, String url) {
     if (!Files.isDirectory(data)) {
       return;
@@ -54,7 +50,7 @@ public final class UrlFile {
     }
   }
 
-  /** Explains why {@link #read} has found nothing. */
+  /// Explains why [#read] has found nothing.
   public static String whyUnknown(Path data) {
     return Files.isDirectory(data) && Files.notExists(data.resolve(NAME))
         ? String.format(
@@ -66,7 +62,7 @@ public final class UrlFile {
             + " does not say where the node serves HTTP: name that URL with --node, or start the node with --url";
   }
 
-  /** The node's URL; empty if the file is missing, empty or damaged. */
+  /// The node's URL; empty if the file is missing, empty or damaged.
   public static Optional<URI> read(Path data) {
     try {
       return Optional.of(new URI(Files.readString(data.resolve(NAME)).strip()))

@@ -1,6 +1,4 @@
-/**
- * Configuration: parses and validates the settings of a node, and turns them into typed options.
- */
+/// Configuration: parses and validates the settings of a node, and turns them into typed options.
 @NullMarked
 package dev.parley.node.config;
 

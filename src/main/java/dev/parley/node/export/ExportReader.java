@@ -14,14 +14,12 @@ import java.util.HexFormat;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Reads an export file line by line, and checks at its end that it is complete. */
+/// Reads an export file line by line, and checks at its end that it is complete.
 public final class ExportReader {
 
-  /**
-   * A line between the header and the end line.
-   *
-   * @param record well-formed, but not verified; null if there is a problem
-   */
+  /// A line between the header and the end line.
+  ///
+  /// @param record well-formed, but not verified; null if there is a problem
   record Line(long number, @Nullable SignedRecord record, @Nullable String problem) {}
 
   private final LineReader lines;
@@ -29,11 +27,9 @@ public final class ExportReader {
   private final @Nullable Hash network;
   private @Nullable String defect;
 
-  /**
-   * Reads the header.
-   *
-   * @throws MalformedException if this is no export file that this version can read
-   */
+  /// Reads the header.
+  ///
+  /// @throws MalformedException if this is no export file that this version can read
   public ExportReader(InputStream in) throws IOException {
     lines = new LineReader(in);
     long format;
@@ -63,17 +59,17 @@ public final class ExportReader {
     }
   }
 
-  /** The private network that the header names. */
+  /// The private network that the header names.
   public @Nullable Hash network() {
     return network;
   }
 
-  /** Returns why the export is truncated or corrupt. Valid after the last line was read. */
+  /// Returns why the export is truncated or corrupt. Valid after the last line was read.
   @Nullable String defect() {
     return defect;
   }
 
-  /** The next line; null after the last one. */
+  /// The next line; null after the last one.
   @Nullable Line next() throws IOException {
     byte[] line = null;
     try {

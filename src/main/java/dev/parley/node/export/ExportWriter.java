@@ -10,7 +10,7 @@ import java.security.MessageDigest;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes an export file: a header, a line for each record, and an end line with their digest. */
+/// Writes an export file: a header, a line for each record, and an end line with their digest.
 public final class ExportWriter {
 
   static final String HEADER = "parley-export";
@@ -18,23 +18,19 @@ public final class ExportWriter {
   static final int FORMAT = 1;
   static final byte NEWLINE = '\n';
 
-  /**
-   * The content of the end line.
-   *
-   * @param sha256 of all bytes before that line
-   */
+  /// The content of the end line.
+  ///
+  /// @param sha256 of all bytes before that line
   public record End(long records, Bytes sha256) {}
 
   private final Consumer<byte[]> lines;
   private final MessageDigest digest = Digests.newSha256();
   private long records;
 
-  /**
-   * Writes the export's header.
-   *
-   * @param lines receives each line, and must append the line feed
-   * @param version the program's version
-   */
+  /// Writes the export's header.
+  ///
+  /// @param lines receives each line, and must append the line feed
+  /// @param version the program's version
   public ExportWriter(Consumer<byte[]> lines, @Nullable Hash network, String version, long nowMs) {
     this.lines = lines;
     JsonWriter json = new JsonWriter(256).object().field(ExportJson.TYPE, HEADER);
@@ -47,7 +43,7 @@ public final class ExportWriter {
     records++;
   }
 
-  /** Writes the end line. Without it the file counts as truncated. */
+  /// Writes the end line. Without it the file counts as truncated.
   public End end() {
     End end = new End(records, Bytes.of(digest.digest()));
     JsonWriter json = new JsonWriter(128).object().field(ExportJson.TYPE, END);

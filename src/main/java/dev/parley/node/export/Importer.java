@@ -20,10 +20,10 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies the lines of an export file, and stores the valid ones in batches. For one file. */
+/// Verifies the lines of an export file, and stores the valid ones in batches. For one file.
 public final class Importer {
 
-  /** The maximum number of rejected lines that are reported individually. */
+  /// The maximum number of rejected lines that are reported individually.
   static final int MAX_NAMED = 100;
 
   private static final int BATCH_LINES = 1_024;
@@ -31,7 +31,7 @@ public final class Importer {
 
   public interface Target {
 
-    /** Applies records in order, as those of another node. Blocks. */
+    /// Applies records in order, as those of another node. Blocks.
     List<Outcome> store(List<SignedRecord> records);
   }
 
@@ -47,18 +47,14 @@ public final class Importer {
   private long purged;
   private long refused;
 
-  /**
-   * @param signatures verifies a record's signature; called concurrently
-   */
+  /// @param signatures verifies a record's signature; called concurrently
   public Importer(Target target, Predicate<SignedRecord> signatures, InstantSource clock) {
     this.target = target;
     this.signatures = signatures;
     this.clock = clock;
   }
 
-  /**
-   * @param progress receives the number of records read
-   */
+  /// @param progress receives the number of records read
   public ImportSummary run(ExportReader file, LongConsumer progress) throws IOException {
     boolean inRoster = true;
     for (Line line = file.next(); line != null; line = file.next()) {
@@ -104,9 +100,7 @@ public final class Importer {
     return problem == null ? line : new Line(line.number(), null, problem);
   }
 
-  /**
-   * Returns why an imported record is invalid. Expiry and future-dated ops are left to the store.
-   */
+  /// Returns why an imported record is invalid. Expiry and future-dated ops are left to the store.
   private @Nullable String problemOf(SignedRecord record) {
     if (!signatures.test(record)) {
       return "invalid signature";

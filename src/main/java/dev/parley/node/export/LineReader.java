@@ -6,13 +6,11 @@ import java.io.InputStream;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reads lines into a buffer of a fixed size. */
+/// Reads lines into a buffer of a fixed size.
 final class LineReader {
 
-  /**
-   * The maximum line length. The largest record needs 470 KiB if each text byte has a six-byte JSON
-   * escape.
-   */
+  /// The maximum line length. The largest record needs 470 KiB if each text byte has a six-byte
+  /// JSON escape.
   static final int MAX_LINE_BYTES = 512 * 1024;
 
   private final InputStream in;
@@ -21,23 +19,21 @@ final class LineReader {
   private int end;
   private long number;
 
-  /** Whether the input is in the middle of a line that was too long. */
+  /// Whether the input is in the middle of a line that was too long.
   private boolean skipping;
 
   LineReader(InputStream in) {
     this.in = in;
   }
 
-  /** The number of the last line, counted from 1. */
+  /// The number of the last line, counted from 1.
   long number() {
     return number;
   }
 
-  /**
-   * The next line without its line feed; null at the end.
-   *
-   * @throws MalformedException if it is too long; the next call reads the line after it
-   */
+  /// The next line without its line feed; null at the end.
+  ///
+  /// @throws MalformedException if it is too long; the next call reads the line after it
   byte @Nullable [] next() throws IOException {
     if (skipping) {
       boolean foundLineFeed = skipRestOfLine();
@@ -62,7 +58,7 @@ final class LineReader {
     return consumeLine(feed, feed + 1);
   }
 
-  /** Discards the input through the next line feed; false if the input ends before one. */
+  /// Discards the input through the next line feed; false if the input ends before one.
   private boolean skipRestOfLine() throws IOException {
     do {
       int feed = findLineFeed(start);
@@ -75,7 +71,7 @@ final class LineReader {
     return false;
   }
 
-  /** Returns the index of the next line feed in the buffer, or {@link #end} if there is none. */
+  /// Returns the index of the next line feed in the buffer, or [#end] if there is none.
   private int findLineFeed(int from) {
     int index = from;
     while (index < end && buffer[index] != ExportWriter.NEWLINE) {
@@ -91,7 +87,7 @@ final class LineReader {
     return line;
   }
 
-  /** Reads more input; false at its end. */
+  /// Reads more input; false at its end.
   private boolean fill() throws IOException {
     if (start > 0) {
       System.arraycopy(buffer, start, buffer, 0, end - start);

@@ -1,4 +1,4 @@
-/** Export files: all records of a node as JSON lines that anybody can verify and import. */
+/// Export files: all records of a node as JSON lines that anybody can verify and import.
 @NullMarked
 package dev.parley.node.export;
 

@@ -11,28 +11,24 @@ import java.util.BitSet;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The result of hashing all pieces of a file on the disk. A node may be writing the file meanwhile.
- *
- * @param size of the whole file; 0 if it is missing or its beginning is damaged
- * @param sound the pieces that match the list
- * @param damaged the pieces that were synced, and do not match
- * @param defect why nothing of the file can be used; null if it can, or is missing
- */
+/// The result of hashing all pieces of a file on the disk. A node may be writing the file
+/// meanwhile.
+///
+/// @param size of the whole file; 0 if it is missing or its beginning is damaged
+/// @param sound the pieces that match the list
+/// @param damaged the pieces that were synced, and do not match
+/// @param defect why nothing of the file can be used; null if it can, or is missing
 public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable String defect) {
 
-  /**
-   * Verifies a file's pieces against its piece list.
-   *
-   * @param progress receives the length of each piece read
-   */
+  /// Verifies a file's pieces against its piece list.
+  ///
+  /// @param progress receives the length of each piece read
   public static FileCheck of(Path path, FileRef ref, LongConsumer progress) throws IOException {
     return copy(path, ref, null, progress);
   }
 
-  /**
-   * Verifies a file, and copies its piece list and intact pieces to an empty file, if one is given.
-   */
+  /// Verifies a file, and copies its piece list and intact pieces to an empty file, if one is
+  /// given.
   public static FileCheck copy(
       Path path, FileRef ref, @Nullable FileChannel to, LongConsumer progress) throws IOException {
     BitSet sound = new BitSet();
@@ -61,7 +57,7 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable Strin
     }
   }
 
-  /** Returns the pieces that a file's header marks as stored, without verifying them. */
+  /// Returns the pieces that a file's header marks as stored, without verifying them.
   public static FileCheck claimed(Path path) throws IOException {
     try (StoredFile file = open(path)) {
       return file == null
@@ -83,12 +79,12 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable Strin
     return size > 0;
   }
 
-  /** The size of the intact pieces. */
+  /// The size of the intact pieces.
   public long bytes() {
     return sound.stream().mapToLong(index -> Pieces.length(size, index)).sum();
   }
 
-  /** Describes the file's corruption. */
+  /// Describes the file's corruption.
   public @Nullable String problem() {
     if (defect != null || damaged.isEmpty()) {
       return defect;

@@ -16,13 +16,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The names in the directory {@code files}: {@code 3f/3f…9c-0xAUTHOR}, by the file id. The folders
- * are called shards. Files with other names are left alone.
- */
+/// The names in the directory `files`: `3f/3f…9c-0xAUTHOR`, by the file id. The folders are called
+/// shards. Files with other names are left alone.
 public record FileDirectory(Path path) {
 
-  /** The name of the attachments folder in a data directory. */
+  /// The name of the attachments folder in a data directory.
   public static final String NAME = "files";
 
   public static final int SHARDS = 256;
@@ -46,17 +44,17 @@ public record FileDirectory(Path path) {
     return folder(shardOf(ref)).resolve(name(ref));
   }
 
-  /** Returns a file's temporary path, used until its piece list is written. */
+  /// Returns a file's temporary path, used until its piece list is written.
   Path unfinished(FileRef ref) {
     return folder(shardOf(ref)).resolve(name(ref) + ".new");
   }
 
-  /** Returns the quarantine path of a purged file, used while the purge can be undone. */
+  /// Returns the quarantine path of a purged file, used while the purge can be undone.
   Path held(FileRef ref) {
     return folder(shardOf(ref)).resolve(name(ref) + ".held");
   }
 
-  /** The path of a file in a data directory, for people. */
+  /// The path of a file in a data directory, for people.
   public static String pathInData(FileRef ref) {
     return NAME + "/" + name(ref).substring(0, 2) + "/" + name(ref);
   }
@@ -65,7 +63,7 @@ public record FileDirectory(Path path) {
     return ref.id().toHex() + "-0x" + ref.author().toHex();
   }
 
-  /** Parses a file name; returns null if it is not that of an attachment. */
+  /// Parses a file name; returns null if it is not that of an attachment.
   public static @Nullable FileRef parse(String name) {
     Matcher parts = FILE.matcher(name);
     return parts.matches()
@@ -73,7 +71,7 @@ public record FileDirectory(Path path) {
         : null;
   }
 
-  /** The files of a shard, also the unfinished and the held ones. */
+  /// The files of a shard, also the unfinished and the held ones.
   public Set<FileRef> list(int shard) throws IOException {
     Set<FileRef> refs = new TreeSet<>();
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder(shard))) {

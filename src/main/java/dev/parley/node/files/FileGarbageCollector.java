@@ -14,10 +14,8 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Deletes files that no live record references. A purged file is quarantined ("held") while the
- * purge can be undone, since all nodes apply a purge and no peer could restore the bytes.
- */
+/// Deletes files that no live record references. A purged file is quarantined ("held") while the
+/// purge can be undone, since all nodes apply a purge and no peer could restore the bytes.
 public final class FileGarbageCollector {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileGarbageCollector.class);
@@ -41,31 +39,27 @@ public final class FileGarbageCollector {
     this.liveness = liveness;
   }
 
-  /** How many files were deleted because they were not live. */
+  /// How many files were deleted because they were not live.
   long freed() {
     return freed.sum();
   }
 
-  /**
-   * Whether postponed deletions can now run, because the records are reliable again. Clears the
-   * flag.
-   */
+  /// Whether postponed deletions can now run, because the records are reliable again. Clears the
+  /// flag.
   boolean takePostponed() {
     return liveness.isReliable() && hasPostponed.getAndSet(false);
   }
 
-  /** Checks and counts all files. For one thread at a time. */
+  /// Checks and counts all files. For one thread at a time.
   public void sweep() {
     for (int shard = 0; shard < FileDirectory.SHARDS; shard++) {
       sweep(shard, true, () -> false);
     }
   }
 
-  /**
-   * Checks the files of one shard. A failure in one file stops no other.
-   *
-   * @param count whether to measure their usage again
-   */
+  /// Checks the files of one shard. A failure in one file stops no other.
+  ///
+  /// @param count whether to measure their usage again
   void sweep(int index, boolean count, BooleanSupplier stopping) {
     Shard shard = shards.get(index);
     Set<FileRef> refs;
@@ -104,7 +98,7 @@ public final class FileGarbageCollector {
     }
   }
 
-  /** Keeps, holds or deletes one file. If the records cannot be read, it throws and keeps it. */
+  /// Keeps, holds or deletes one file. If the records cannot be read, it throws and keeps it.
   public void check(FileRef ref) throws IOException {
     Path file = directory.file(ref);
     Path held = directory.held(ref);
@@ -167,7 +161,7 @@ public final class FileGarbageCollector {
     return true;
   }
 
-  /** Deletes a file. The caller must hold its lock. */
+  /// Deletes a file. The caller must hold its lock.
   void delete(FileRef ref) throws IOException {
     syncer.forget(ref);
     change(

@@ -15,16 +15,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Counts, verifies and repairs the files of a data directory, for commands. */
+/// Counts, verifies and repairs the files of a data directory, for commands.
 public final class FileInspection {
 
-  /**
-   * The result of verifying all files.
-   *
-   * @param files how many files were read
-   * @param bytes the size of their intact pieces
-   * @param damaged how many files are corrupt
-   */
+  /// The result of verifying all files.
+  ///
+  /// @param files how many files were read
+  /// @param bytes the size of their intact pieces
+  /// @param damaged how many files are corrupt
   public record Summary(long files, long bytes, long damaged) {}
 
   private final FileDirectory directory;
@@ -33,7 +31,7 @@ public final class FileInspection {
     this.directory = directory;
   }
 
-  /** Measures the disk usage of all files. The node may be running. */
+  /// Measures the disk usage of all files. The node may be running.
   public Usage usage() throws IOException {
     Shards shards = new Shards(directory);
     Usage usage = Usage.NONE;
@@ -45,7 +43,7 @@ public final class FileInspection {
     return usage;
   }
 
-  /** The size of the pieces of live files that the node is missing. The node may be running. */
+  /// The size of the pieces of live files that the node is missing. The node may be running.
   public long missingBytes(StoreOptions store) {
     LongAdder missing = new LongAdder();
     StoreInspection.liveFiles(
@@ -61,11 +59,9 @@ public final class FileInspection {
     return missing.sum();
   }
 
-  /**
-   * Verifies the hash of every stored piece, and ignores missing ones. The node may be running.
-   *
-   * @param problems receives the path and the problem of each corrupt file
-   */
+  /// Verifies the hash of every stored piece, and ignores missing ones. The node may be running.
+  ///
+  /// @param problems receives the path and the problem of each corrupt file
   public Summary verify(BiConsumer<String, String> problems) throws IOException {
     long files = 0;
     long bytes = 0;
@@ -84,7 +80,7 @@ public final class FileInspection {
     return new Summary(files, bytes, damaged);
   }
 
-  /** Verifies one file. An I/O error does not abort the other files. */
+  /// Verifies one file. An I/O error does not abort the other files.
   private FileCheck check(FileRef ref) {
     try {
       return FileCheck.of(directory.file(ref), ref, _ -> {});
@@ -93,12 +89,10 @@ public final class FileInspection {
     }
   }
 
-  /**
-   * Drops corrupt pieces, so that the node downloads them again. The node must be stopped. An
-   * unreadable file is only reported, since the cause may be a permission.
-   *
-   * @param out receives a line for each corrupt file
-   */
+  /// Drops corrupt pieces, so that the node downloads them again. The node must be stopped. An
+  /// unreadable file is only reported, since the cause may be a permission.
+  ///
+  /// @param out receives a line for each corrupt file
   public void repair(Consumer<String> out) throws IOException {
     for (int shard = 0; shard < FileDirectory.SHARDS; shard++) {
       for (FileRef ref : directory.list(shard)) {

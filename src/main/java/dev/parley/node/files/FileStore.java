@@ -27,10 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reads and writes the bytes of files. All methods block on disk I/O, and any thread may call them.
- * No file stays open between two calls. A refusal is thrown as {@link Refusal#toException}.
- */
+/// Reads and writes the bytes of files. All methods block on disk I/O, and any thread may call
+/// them. No file stays open between two calls. A refusal is thrown as [Refusal#toException].
 public final class FileStore {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileStore.class);
@@ -62,7 +60,7 @@ public final class FileStore {
     this.collector = new FileGarbageCollector(directory, shards, syncer, liveness);
   }
 
-  /** Sets the listener for corrupt pieces that were dropped and must be downloaded again. */
+  /// Sets the listener for corrupt pieces that were dropped and must be downloaded again.
   public void onDropped(Consumer<FileWanted> listener) {
     dropped = listener;
   }
@@ -75,10 +73,8 @@ public final class FileStore {
     return syncer;
   }
 
-  /**
-   * Returns which pieces are stored. It skips hashing the piece list, since one small peer request
-   * can query many files.
-   */
+  /// Returns which pieces are stored. It skips hashing the piece list, since one small peer request
+  /// can query many files.
   public FileState state(LiveFile file) throws IOException {
     int pieces = Pieces.count(file.size());
     return requireNonNull(
@@ -94,7 +90,7 @@ public final class FileStore {
             }));
   }
 
-  /** Reads a piece or the piece list of a file. */
+  /// Reads a piece or the piece list of a file.
   public @Nullable Bytes read(LiveFile file, int index) throws IOException {
     if (index == LIST) {
       return with(file, null, stored -> Bytes.of(stored.list(file.ref().id())));
@@ -115,11 +111,9 @@ public final class FileStore {
     return Bytes.of(piece);
   }
 
-  /**
-   * Checks a piece or the list, and stores it. Returns whether it was new.
-   *
-   * @param known the hash of the bytes if a client has sent them; null if a peer has
-   */
+  /// Checks a piece or the list, and stores it. Returns whether it was new.
+  ///
+  /// @param known the hash of the bytes if a client has sent them; null if a peer has
   public boolean write(LiveFile file, int index, Bytes bytes, @Nullable Hash known)
       throws IOException {
     if (bytes.length() > Pieces.PIECE_BYTES || index != LIST && !isPiece(file, index)) {
@@ -230,9 +224,7 @@ public final class FileStore {
     writtenBytes.add(piece.length());
   }
 
-  /**
-   * Whether a piece is stored. One that an earlier run wrote without an fsync is verified first.
-   */
+  /// Whether a piece is stored. One that an earlier run wrote without an fsync is verified first.
   private boolean has(LiveFile file, StoredFile stored, int index) throws IOException {
     byte mark = stored.mark(index);
     if (mark != StoredFile.WRITTEN || syncer.knows(file.ref(), index)) {
@@ -255,7 +247,7 @@ public final class FileStore {
     dropped.accept(new FileWanted(file, index));
   }
 
-  /** Runs an action under the lock of a file, if the disk has that file with this size. */
+  /// Runs an action under the lock of a file, if the disk has that file with this size.
   private <T> @Nullable T with(LiveFile file, @Nullable T absent, Action<T> action)
       throws IOException {
     FileRef ref = file.ref();
@@ -289,7 +281,7 @@ public final class FileStore {
     }
   }
 
-  /** Fsyncs all pending writes. */
+  /// Fsyncs all pending writes.
   public void sync() {
     syncer.syncAll();
   }

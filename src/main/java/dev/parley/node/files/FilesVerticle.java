@@ -21,30 +21,24 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Handles {@link FileRequest}s. It runs on an event loop, and leaves hashing and the disk to
- * threads of its own, so that files never take a thread from messages.
- */
+/// Handles [FileRequest]s. It runs on an event loop, and leaves hashing and the disk to threads of
+/// its own, so that files never take a thread from messages.
 public final class FilesVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(FilesVerticle.class);
 
-  /** How long a reader waits for a missing piece: less than a request in a cluster may take. */
+  /// How long a reader waits for a missing piece: less than a request in a cluster may take.
   public static final Duration READER_WAIT = Duration.ofSeconds(3);
 
-  /**
-   * The bounds of the request queue, beyond which requests fail with {@link Refusal#OVERLOADED}.
-   */
+  /// The bounds of the request queue, beyond which requests fail with [Refusal#OVERLOADED].
   static final int MAX_QUEUED = 4_096;
 
   static final int MAX_QUEUED_BYTES = 32 << 20;
 
   private static final int THREADS = 4;
 
-  /**
-   * The fallback fsync interval. Without fsyncs, all pieces would need verifying after each
-   * restart.
-   */
+  /// The fallback fsync interval. Without fsyncs, all pieces would need verifying after each
+  /// restart.
   private static final Duration RARE_SYNC = Duration.ofSeconds(30);
 
   private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -75,7 +69,7 @@ public final class FilesVerticle extends VerticleBase {
     this.waitMs = wait.toMillis();
   }
 
-  /** Creates the file verticle for a store. Undeploy it before the store is closed. */
+  /// Creates the file verticle for a store. Undeploy it before the store is closed.
   public static FilesVerticle of(
       Addresses addresses, FileDirectory directory, Store store, StoreOptions options) {
     Liveness liveness = new StoreLiveness(store);
@@ -134,7 +128,7 @@ public final class FilesVerticle extends VerticleBase {
     return run(0, () -> new FileBytes(files.read(file, index)));
   }
 
-  /** Waits for a piece. The waiter is registered before the read, to avoid a lost wake-up. */
+  /// Waits for a piece. The waiter is registered before the read, to avoid a lost wake-up.
   private Future<FileBytes> await(LiveFile file, int index) {
     Promise<Boolean> arrival = waiters.add(file.ref(), index);
     return read(file, index)
@@ -201,7 +195,7 @@ public final class FilesVerticle extends VerticleBase {
         false);
   }
 
-  /** Fails a request. Logging is rate-limited, since disk errors recur. */
+  /// Fails a request. Logging is rate-limited, since disk errors recur.
   private void fail(Message<FileRequest> message, Throwable cause) {
     Refusal refusal = Refusal.of(cause);
     if (refusal != null) {

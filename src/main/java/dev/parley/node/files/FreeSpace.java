@@ -12,36 +12,32 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.OptionalLong;
 
-/** Decides whether files may take more of the disk. Blocks on disk I/O. */
+/// Decides whether files may take more of the disk. Blocks on disk I/O.
 @FunctionalInterface
 public interface FreeSpace {
 
   boolean has(long bytes);
 
-  /** Whether lack of space explains a failed write. Java's exception has no error code for that. */
+  /// Whether lack of space explains a failed write. Java's exception has no error code for that.
   default boolean isExhausted() {
     return !has(Pieces.PIECE_BYTES);
   }
 
-  /** How many files the disk may hold. */
+  /// How many files the disk may hold.
   default long maxFiles() {
     return Long.MAX_VALUE;
   }
 
-  /**
-   * Estimates a limit on the number of files, since Java cannot count free inodes: half of ext4's
-   * default inode count for this disk size, which leaves inodes for the database.
-   *
-   * @param diskBytes 0 if unknown
-   */
+  /// Estimates a limit on the number of files, since Java cannot count free inodes: half of ext4's
+  /// default inode count for this disk size, which leaves inodes for the database.
+  ///
+  /// @param diskBytes 0 if unknown
   static long maxFilesOn(long diskBytes) {
     return diskBytes == 0 ? Long.MAX_VALUE : diskBytes / Pieces.MIN_CHARGED_BYTES / 2;
   }
 
-  /**
-   * Uses the same free-space threshold as large messages, so that text messages still work when
-   * files are rejected.
-   */
+  /// Uses the same free-space threshold as large messages, so that text messages still work when
+  /// files are rejected.
   static FreeSpace of(FileDirectory directory, long minFreeDiskBytes) {
     Path files = directory.path().toAbsolutePath();
     return new FreeSpace() {

@@ -16,23 +16,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Tracks written pieces, fsyncs them, and then marks them as durable. A file is not locked during
- * its fsync. Callers that record a write must hold the file's lock.
- */
+/// Tracks written pieces, fsyncs them, and then marks them as durable. A file is not locked during
+/// its fsync. Callers that record a write must hold the file's lock.
 final class FsyncQueue {
 
   private static final Logger LOG = LoggerFactory.getLogger(FsyncQueue.class);
 
-  /** Backpressure: with more pending files, each writer fsyncs its own file. */
+  /// Backpressure: with more pending files, each writer fsyncs its own file.
   private static final int MAX_FILES = 1_024;
 
-  /** The pieces of one file that await an fsync. */
+  /// The pieces of one file that await an fsync.
   private static final class Unsynced {
     private final BitSet pieces = new BitSet();
     private boolean isNew;
 
-    /** Counts the pieces that were dropped, since they may be written again during a sync. */
+    /// Counts the pieces that were dropped, since they may be written again during a sync.
     private int drops;
   }
 
@@ -53,7 +51,7 @@ final class FsyncQueue {
     files.computeIfAbsent(ref, _ -> new Unsynced()).pieces.set(index);
   }
 
-  /** Whether this run has written or checked a piece that is not synced. */
+  /// Whether this run has written or checked a piece that is not synced.
   boolean knows(FileRef ref, int index) {
     Unsynced unsynced = files.get(ref);
     return unsynced != null && unsynced.pieces.get(index);
@@ -79,7 +77,7 @@ final class FsyncQueue {
     return files.size() > MAX_FILES;
   }
 
-  /** Fsyncs all pending files. A failure in one does not abort the others. */
+  /// Fsyncs all pending files. A failure in one does not abort the others.
   void syncAll() {
     for (FileRef ref : List.copyOf(files.keySet())) {
       try {
@@ -122,9 +120,7 @@ final class FsyncQueue {
     }
   }
 
-  /**
-   * Opens a pending file, or dequeues it if that fails. Its next access then verifies the pieces.
-   */
+  /// Opens a pending file, or dequeues it if that fails. Its next access then verifies the pieces.
   private @Nullable StoredFile open(FileRef ref) throws IOException {
     StoredFile stored = null;
     try {
@@ -137,7 +133,7 @@ final class FsyncQueue {
     }
   }
 
-  /** Fsyncs a file. After a failed fsync its pieces may be lost, even if a retry succeeds. */
+  /// Fsyncs a file. After a failed fsync its pieces may be lost, even if a retry succeeds.
   private void force(FileRef ref, StoredFile stored, Unsynced unsynced) throws IOException {
     try {
       stored.force();
@@ -166,7 +162,7 @@ final class FsyncQueue {
     }
   }
 
-  /** Fsyncs a new file's parent directories, which may be new too. */
+  /// Fsyncs a new file's parent directories, which may be new too.
   private void syncNames(FileRef ref) {
     Path folder = requireNonNull(directory.file(ref).toAbsolutePath().getParent());
     for (Path path :

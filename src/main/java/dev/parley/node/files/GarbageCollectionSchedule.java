@@ -16,11 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs the {@link FileGarbageCollector}, one task at a time: for the files that have changed, and
- * for all files at the start, after changes of many, and every few hours. Confined to one Vert.x
- * context.
- */
+/// Runs the [FileGarbageCollector], one task at a time: for the files that have changed, and for
+/// all files at the start, after changes of many, and every few hours. Confined to one Vert.x
+/// context.
 final class GarbageCollectionSchedule {
 
   private static final Logger LOG = LoggerFactory.getLogger(GarbageCollectionSchedule.class);
@@ -29,13 +27,13 @@ final class GarbageCollectionSchedule {
   private static final long IDLE_TICK_MS = 5_000;
   private static final long PERIOD_MS = TimeUnit.HOURS.toMillis(6);
 
-  /** The maximum number of queued changed files. Beyond it, a full sweep runs instead. */
+  /// The maximum number of queued changed files. Beyond it, a full sweep runs instead.
   private static final int MAX_CHANGED = 4_096;
 
-  /** After a sweep, the next one waits this many times its duration. */
+  /// After a sweep, the next one waits this many times its duration.
   private static final int REST = 10;
 
-  /** The shards per sweep task, which bounds how long changed files wait for the collector. */
+  /// The shards per sweep task, which bounds how long changed files wait for the collector.
   private static final int SHARDS_PER_TASK = 16;
 
   private final FileGarbageCollector collector;

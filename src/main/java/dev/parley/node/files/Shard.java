@@ -7,15 +7,13 @@ import dev.parley.protocol.records.FileRef;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The lock for the files of one folder, and their usage. The files are counted while others change,
- * without holding the lock for long.
- */
+/// The lock for the files of one folder, and their usage. The files are counted while others
+/// change, without holding the lock for long.
 final class Shard {
 
   private volatile Usage usage = Usage.NONE;
 
-  /** The files that the running usage scan has not visited; null while no scan runs. */
+  /// The files that the running usage scan has not visited; null while no scan runs.
   private @Nullable Set<FileRef> uncounted;
 
   @LateInit private Usage counted;
@@ -31,7 +29,7 @@ final class Shard {
     }
   }
 
-  /** Starts a usage scan of these files, and takes ownership of the set. */
+  /// Starts a usage scan of these files, and takes ownership of the set.
   synchronized void beginCount(Set<FileRef> files) {
     uncounted = files;
     counted = Usage.NONE;

@@ -8,10 +8,8 @@ import dev.parley.protocol.records.FileRef;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Looks up file liveness directly in this process's store, so that a file is checked and changed
- * under one lock.
- */
+/// Looks up file liveness directly in this process's store, so that a file is checked and changed
+/// under one lock.
 public final class StoreLiveness implements Liveness {
 
   private final Store store;

@@ -15,27 +15,27 @@ import java.util.BitSet;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The format of a file on the disk. For a file of n pieces:
- *
- * <pre>magic[8] u64 size marks[n] crc32c[4 n] list[32 n] pieces[size]</pre>
- *
- * <p>Each piece has a fixed place, and a missing one is a hole. A piece is written before its mark.
- * After a power failure the disk may have the mark without the piece, so the mark says only {@link
- * #WRITTEN} until the piece is synced.
- */
+/// The format of a file on the disk. For a file of n pieces:
+///
+/// ```
+/// magic[8] u64 size marks[n] crc32c[4 n] list[32 n] pieces[size]
+/// ```
+///
+/// Each piece has a fixed place, and a missing one is a hole. A piece is written before its mark.
+/// After a power failure the disk may have the mark without the piece, so the mark says only
+/// [#WRITTEN] until the piece is synced.
 final class StoredFile implements AutoCloseable {
 
   static final byte ABSENT = 0;
   static final byte WRITTEN = 'w';
   static final byte SYNCED = 's';
 
-  /** The magic number: "PARLEYF1" in ASCII. */
+  /// The magic number: "PARLEYF1" in ASCII.
   private static final long MAGIC = 0x5041524c45594631L;
 
   private static final int MARKS_AT = 2 * Long.BYTES;
 
-  /** Thrown if a file's header is corrupt, which makes all its pieces unusable. */
+  /// Thrown if a file's header is corrupt, which makes all its pieces unusable.
   static final class Damaged extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -54,7 +54,7 @@ final class StoredFile implements AutoCloseable {
     this.count = Pieces.count(size);
   }
 
-  /** Begins a file without pieces. The caller closes the channel. */
+  /// Begins a file without pieces. The caller closes the channel.
   static StoredFile create(FileChannel empty, long size, byte[] list) throws IOException {
     StoredFile file = new StoredFile(empty, size);
     ByteBuffer head = ByteBuffer.allocate((int) file.pieceAt(0)).putLong(MAGIC).putLong(size);
@@ -87,7 +87,7 @@ final class StoredFile implements AutoCloseable {
     return size;
   }
 
-  /** Reads the piece list. Throws {@link Damaged} unless it hashes to the file id. */
+  /// Reads the piece list. Throws [Damaged] unless it hashes to the file id.
   byte[] list(Hash fileId) throws IOException {
     byte[] list = read(channel, idAt(0), count * Hash.LENGTH);
     if (!Arrays.equals(Blake3.hash(list), fileId.view())) {
@@ -96,7 +96,7 @@ final class StoredFile implements AutoCloseable {
     return list;
   }
 
-  /** Whether the list has this hash at an index. */
+  /// Whether the list has this hash at an index.
   boolean names(int index, byte[] hash) throws IOException {
     return Arrays.equals(read(channel, idAt(index), Hash.LENGTH), hash);
   }
@@ -110,7 +110,7 @@ final class StoredFile implements AutoCloseable {
     write(MARKS_AT + index, new byte[] {mark});
   }
 
-  /** The pieces that have this mark. */
+  /// The pieces that have this mark.
   BitSet marked(byte mark) throws IOException {
     byte[] marks = read(channel, MARKS_AT, count);
     BitSet marked = new BitSet(count);
@@ -120,7 +120,7 @@ final class StoredFile implements AutoCloseable {
     return marked;
   }
 
-  /** The pieces that are written or synced. */
+  /// The pieces that are written or synced.
   BitSet marked() throws IOException {
     BitSet marked = marked(WRITTEN);
     marked.or(marked(SYNCED));
@@ -131,7 +131,7 @@ final class StoredFile implements AutoCloseable {
     return pieces.stream().mapToLong(index -> Pieces.length(size, index)).sum();
   }
 
-  /** Reads a piece; returns null if its CRC fails. The CRC is much cheaper than the hash. */
+  /// Reads a piece; returns null if its CRC fails. The CRC is much cheaper than the hash.
   byte @Nullable [] piece(int index) throws IOException {
     byte[] piece = uncheckedPiece(index);
     boolean isSound =
@@ -140,7 +140,7 @@ final class StoredFile implements AutoCloseable {
     return isSound ? piece : null;
   }
 
-  /** Reads a piece; returns null if its hash does not match the piece list. */
+  /// Reads a piece; returns null if its hash does not match the piece list.
   byte @Nullable [] verifiedPiece(int index) throws IOException {
     byte[] piece = uncheckedPiece(index);
     return names(index, Blake3.hash(piece)) ? piece : null;
@@ -156,7 +156,7 @@ final class StoredFile implements AutoCloseable {
     setMark(index, mark);
   }
 
-  /** Truncates the bytes that a failed write has left after the last piece. */
+  /// Truncates the bytes that a failed write has left after the last piece.
   void trim() throws IOException {
     channel.truncate(pieceAt(marked().length()));
   }
@@ -188,7 +188,7 @@ final class StoredFile implements AutoCloseable {
     return ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).array();
   }
 
-  /** Reads a byte range. Bytes beyond the end of the file read as zeros, as in a sparse file. */
+  /// Reads a byte range. Bytes beyond the end of the file read as zeros, as in a sparse file.
   private static byte[] read(FileChannel channel, long position, int length) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(length);
     int read = 0;

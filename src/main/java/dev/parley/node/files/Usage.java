@@ -1,12 +1,10 @@
 package dev.parley.node.files;
 
-/**
- * The disk usage of attachments.
- *
- * @param files the number of files that are not quarantined
- * @param bytes the size of their pieces
- * @param heldBytes the size of the pieces quarantined after a purge
- */
+/// The disk usage of attachments.
+///
+/// @param files the number of files that are not quarantined
+/// @param bytes the size of their pieces
+/// @param heldBytes the size of the pieces quarantined after a purge
 public record Usage(long files, long bytes, long heldBytes) {
 
   public static final Usage NONE = new Usage(0, 0, 0);

@@ -9,10 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The readers that wait for a piece or a list. Confined to one Vert.x context. */
+/// The readers that wait for a piece or a list. Confined to one Vert.x context.
 final class Waiters {
 
-  /** The maximum number of waiting readers. Further ones fail fast with a missing piece. */
+  /// The maximum number of waiting readers. Further ones fail fast with a missing piece.
   private static final int MAX_WAITING = 1_024;
 
   private record Place(FileRef ref, int index) {}
@@ -27,10 +27,8 @@ final class Waiters {
     this.waitMs = waitMs;
   }
 
-  /**
-   * Registers a waiter, which completes with true when the piece is stored, and with false on
-   * timeout.
-   */
+  /// Registers a waiter, which completes with true when the piece is stored, and with false on
+  /// timeout.
   Promise<Boolean> add(FileRef ref, int index) {
     Promise<Boolean> arrived = Promise.promise();
     if (count >= MAX_WAITING) {

@@ -1,6 +1,4 @@
-/**
- * Blob storage for encrypted attachments, with garbage collection of expired and withdrawn files.
- */
+/// Blob storage for encrypted attachments, with garbage collection of expired and withdrawn files.
 @NullMarked
 package dev.parley.node.files;
 

@@ -16,19 +16,17 @@ import dev.parley.protocol.records.SignedRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encodes the messages of the topics in CBOR: a map of one entry, whose key is the variant. */
+/// Encodes the messages of the topics in CBOR: a map of one entry, whose key is the variant.
 final class GossipCodec {
 
-  /** The largest message of a topic. */
+  /// The largest message of a topic.
   static final int MAX_BYTES = (1 << 20) - 1_024;
 
-  /** The maximum number of keys in one query: a response has room for this many small records. */
+  /// The maximum number of keys in one query: a response has room for this many small records.
   static final int MAX_KEYS = 1_000;
 
-  /**
-   * The maximum number of records in one batch. Each has at least about 250 bytes, so no honest
-   * batch is longer.
-   */
+  /// The maximum number of records in one batch. Each has at least about 250 bytes, so no honest
+  /// batch is longer.
   static final int MAX_RECORDS = 4_096;
 
   private GossipCodec() {}
@@ -39,7 +37,7 @@ final class GossipCodec {
     return new CborOutput(encoded.length + 32).map(1).key(variant).toArray(List.of(encoded));
   }
 
-  /** Encodes a batch of encoded records, of a domain that has batches. */
+  /// Encodes a batch of encoded records, of a domain that has batches.
   static byte[] encodeBatch(Domain domain, List<byte[]> records) {
     String variant = DomainGossip.of(domain).batchVariant();
     int size = records.stream().mapToInt(record -> record.length).sum();
@@ -126,11 +124,9 @@ final class GossipCodec {
     return new GossipMessage.QueryResponse(response.id, domain, records);
   }
 
-  /**
-   * The fields of a query or of its response.
-   *
-   * @param items the keys or the records
-   */
+  /// The fields of a query or of its response.
+  ///
+  /// @param items the keys or the records
   private record Lookup(Bytes id, int domain, List<byte[]> items) {
 
     static Lookup read(CborInput in, String itemsKey, int maxItemBytes) {

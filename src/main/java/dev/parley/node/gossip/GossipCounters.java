@@ -4,10 +4,8 @@ import dev.parley.libp2p.Loop;
 import dev.parley.node.bus.network.NetworkState;
 import org.HdrHistogram.Histogram;
 
-/**
- * Counters of gossip, and how long records take from arrival to commit. Confined to the libp2p
- * event loop.
- */
+/// Counters of gossip, and how long records take from arrival to commit. Confined to the libp2p
+/// event loop.
 final class GossipCounters {
 
   private static final long WINDOW_MILLIS = 60_000;
@@ -17,10 +15,8 @@ final class GossipCounters {
   private final Loop loop;
   private Histogram recent = histogram();
 
-  /**
-   * The previous window's latency histogram, so that quantiles stay available when a new window
-   * starts.
-   */
+  /// The previous window's latency histogram, so that quantiles stay available when a new window
+  /// starts.
   private Histogram previous = histogram();
 
   private long windowStart;

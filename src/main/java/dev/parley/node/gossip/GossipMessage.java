@@ -6,10 +6,10 @@ import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.List;
 
-/** A decoded message of a topic; its records are not verified yet. */
+/// A decoded message of a topic; its records are not verified yet.
 sealed interface GossipMessage {
 
-  /** New records of one domain. */
+  /// New records of one domain.
   record Records(Domain domain, List<? extends SignedRecord> records) implements GossipMessage {
 
     public Records {
@@ -17,7 +17,7 @@ sealed interface GossipMessage {
     }
   }
 
-  /** A node that is still catching up asks for records by key. */
+  /// A node that is still catching up asks for records by key.
   record Query(Bytes id, Domain domain, List<Hash> keys) implements GossipMessage {
 
     static final int ID_LENGTH = 16;
@@ -27,7 +27,7 @@ sealed interface GossipMessage {
     }
   }
 
-  /** The response to a {@link Query}: those of the requested records that the node has. */
+  /// The response to a [Query]: those of the requested records that the node has.
   record QueryResponse(Bytes id, Domain domain, List<SignedRecord> records)
       implements GossipMessage {
 
@@ -36,6 +36,6 @@ sealed interface GossipMessage {
     }
   }
 
-  /** A variant, or a query about a domain, that this version does not know. */
+  /// A variant, or a query about a domain, that this version does not know.
   record Ignored(String variant) implements GossipMessage {}
 }

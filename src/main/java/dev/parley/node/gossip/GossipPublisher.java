@@ -15,27 +15,21 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The outbound side of gossip: publishes the records of this node's clients to the GossipSub mesh.
- * The first record after an idle period is sent immediately; later ones are batched for a few
- * milliseconds.
- */
+/// The outbound side of gossip: publishes the records of this node's clients to the GossipSub mesh.
+/// The first record after an idle period is sent immediately; later ones are batched for a few
+/// milliseconds.
 final class GossipPublisher {
 
   private static final Logger LOG = LoggerFactory.getLogger(GossipPublisher.class);
 
   private static final long BATCH_MILLIS = 5;
 
-  /**
-   * The target size of a gossip batch, below the 64 KiB RPC limit of many peers. A larger record is
-   * sent alone.
-   */
+  /// The target size of a gossip batch, below the 64 KiB RPC limit of many peers. A larger record
+  /// is sent alone.
   private static final int BATCH_BYTES = 60_000;
 
-  /**
-   * The capacity of the publish queue. Records dropped beyond it reach the peers by anti-entropy
-   * sync.
-   */
+  /// The capacity of the publish queue. Records dropped beyond it reach the peers by anti-entropy
+  /// sync.
   private static final int MAX_WAITING = 20_000;
 
   private final Loop loop;
@@ -46,9 +40,7 @@ final class GossipPublisher {
   private long sentAt;
   private boolean scheduled;
 
-  /**
-   * @param topics the topics of all domains, by name
-   */
+  /// @param topics the topics of all domains, by name
   GossipPublisher(Loop loop, Map<String, Topic> topics, GossipCounters counters) {
     this.loop = loop;
     this.topics = topics;

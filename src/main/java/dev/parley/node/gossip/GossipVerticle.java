@@ -15,16 +15,14 @@ import io.vertx.core.Future;
 import io.vertx.core.eventbus.Message;
 import java.util.function.ToDoubleFunction;
 
-/**
- * Replicates new records within moments, over GossipSub. Delivery is best effort: anti-entropy sync
- * repairs what gossip loses.
- *
- * <p>Outbound, the writer publishes the records of this node's clients on the event bus, and this
- * verticle broadcasts them. Inbound, {@link RecordValidator} decides which messages are forwarded,
- * and {@link RecordVerifier} sends their records over the event bus to the writer.
- *
- * <p>Deploy it before the host listens, so that the first peer already learns of its protocols.
- */
+/// Replicates new records within moments, over GossipSub. Delivery is best effort: anti-entropy
+/// sync repairs what gossip loses.
+///
+/// Outbound, the writer publishes the records of this node's clients on the event bus, and this
+/// verticle broadcasts them. Inbound, [RecordValidator] decides which messages are forwarded, and
+/// [RecordVerifier] sends their records over the event bus to the writer.
+///
+/// Deploy it before the host listens, so that the first peer already learns of its protocols.
 public final class GossipVerticle extends HostVerticle {
 
   private final Host host;
@@ -66,12 +64,12 @@ public final class GossipVerticle extends HostVerticle {
     gossip.signals().publish(relay.body().signal());
   }
 
-  /** Asks the peers for records that a client needs before sync has brought them. */
+  /// Asks the peers for records that a client needs before sync has brought them.
   private void queryMesh(Message<MeshQuery> query) {
     gossip.ask(query.body().domain(), query.body().keys()).onSuccess(query::reply);
   }
 
-  /** Returns the running protocol, for use on the host's loop. */
+  /// Returns the running protocol, for use on the host's loop.
   public RecordGossip gossip() {
     return gossip;
   }

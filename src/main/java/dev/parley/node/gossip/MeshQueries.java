@@ -30,34 +30,32 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Queries for single records, for a node that is still catching up. It asks the whole mesh; a node
- * with a response publishes it after a random delay, unless another one was faster.
- */
+/// Queries for single records, for a node that is still catching up. It asks the whole mesh; a node
+/// with a response publishes it after a random delay, unless another one was faster.
 final class MeshQueries {
 
   private static final long TIMEOUT_MILLIS = 2_000;
 
-  /** The maximum number of this node's own pending queries. */
+  /// The maximum number of this node's own pending queries.
   private static final int MAX_OWN = 64;
 
-  /** The size of the deduplication cache, which ensures that each query is forwarded once. */
+  /// The size of the deduplication cache, which ensures that each query is forwarded once.
   private static final int MAX_SEEN = 4_096;
 
-  /** The maximum number of other nodes' pending queries. Further ones are not forwarded. */
+  /// The maximum number of other nodes' pending queries. Further ones are not forwarded.
   private static final int MAX_OPEN = 64;
 
-  /** The query rate limit per peer, which stops a flood at its first hop. */
+  /// The query rate limit per peer, which stops a flood at its first hop.
   private static final int QUERIES_PER_SECOND = 8;
 
   private static final int MIN_DELAY_MILLIS = 5;
   private static final int MAX_DELAY_MILLIS = 150;
   private static final int ANSWER_BYTES = 256 << 10;
 
-  /** The rate limit for all responses of this node together. */
+  /// The rate limit for all responses of this node together.
   private static final int ANSWER_BYTES_PER_SECOND = 1 << 20;
 
-  /** The records that a query asks for. */
+  /// The records that a query asks for.
   private static final class Wanted {
 
     private final Domain domain;
@@ -70,10 +68,8 @@ final class MeshQueries {
       this.missing = new LinkedHashSet<>(keys);
     }
 
-    /**
-     * Whether a response has only records that were asked for, and at least one that is still
-     * missing.
-     */
+    /// Whether a response has only records that were asked for, and at least one that is still
+    /// missing.
     boolean accepts(GossipMessage.QueryResponse response) {
       List<SignedRecord> records = response.records();
       return response.domain() == domain
@@ -82,7 +78,7 @@ final class MeshQueries {
     }
   }
 
-  /** A pending query of this node, with the outcomes of the records received so far. */
+  /// A pending query of this node, with the outcomes of the records received so far.
   private static final class Own {
     private final Wanted wanted;
     private final Map<Hash, Outcome> outcomes = new LinkedHashMap<>();
@@ -100,7 +96,7 @@ final class MeshQueries {
   private final RecordVerifier verifier;
   private final Map<Bytes, Own> own = new LinkedHashMap<>();
 
-  /** Recent queries of other nodes. */
+  /// Recent queries of other nodes.
   private final Map<Bytes, Wanted> open = new LinkedHashMap<>();
 
   private final Map<Bytes, Boolean> seen = new BoundedMap<>(MAX_SEEN);
@@ -116,7 +112,7 @@ final class MeshQueries {
     this.verifier = verifier;
   }
 
-  /** Asks the mesh and stores the responses; after a timeout the result may be incomplete. */
+  /// Asks the mesh and stores the responses; after a timeout the result may be incomplete.
   Future<Outcomes> ask(Domain domain, List<Hash> keys) {
     if (own.size() == MAX_OWN || keys.isEmpty() || keys.size() > GossipCodec.MAX_KEYS) {
       return Future.succeededFuture(new Outcomes(List.of()));
@@ -141,7 +137,7 @@ final class MeshQueries {
     }
   }
 
-  /** Handles the query of another node. */
+  /// Handles the query of another node.
   Validation asked(GossipMessage.Query query, PeerId from) {
     resetEachSecond();
     boolean first = seen.putIfAbsent(query.id(), true) == null;
@@ -185,10 +181,8 @@ final class MeshQueries {
     }
   }
 
-  /**
-   * Handles a response. It is forwarded only if it has a requested record that is still missing:
-   * other responses would only suppress better responses of other nodes.
-   */
+  /// Handles a response. It is forwarded only if it has a requested record that is still missing:
+  /// other responses would only suppress better responses of other nodes.
   Future<Validation> answered(GossipMessage.QueryResponse response) {
     Own query = own.get(response.id());
     Wanted wanted = query == null ? open.get(response.id()) : query.wanted;

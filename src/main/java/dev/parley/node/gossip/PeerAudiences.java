@@ -19,26 +19,22 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The audience of each neighbour: the peers to which it sends its own records directly. This node
- * need not forward those records to them. A neighbour that lies delays only its own records.
- */
+/// The audience of each neighbour: the peers to which it sends its own records directly. This node
+/// need not forward those records to them. A neighbour that lies delays only its own records.
 final class PeerAudiences {
 
   static final String PROTOCOL = "/p2p-mes/audience/1.0.0";
 
-  /**
-   * The maximum number of peers in an audience response. Unlisted peers are forwarded to as usual.
-   */
+  /// The maximum number of peers in an audience response. Unlisted peers are forwarded to as usual.
   static final int MAX_PEERS = 256;
 
-  /** The age at which a neighbour's cached audience is refreshed, when its next record arrives. */
+  /// The age at which a neighbour's cached audience is refreshed, when its next record arrives.
   static final long REFRESH_MILLIS = 15_000;
 
-  /** The time to live of a neighbour's cached audience. */
+  /// The time to live of a neighbour's cached audience.
   private static final long EXPIRY_MILLIS = 300_000;
 
-  /** How long this node caches its own audience response, so that a request flood is cheap. */
+  /// How long this node caches its own audience response, so that a request flood is cheap.
   private static final long ANSWER_MILLIS = 1_000;
 
   private static final RequestOptions REQUEST =
@@ -46,7 +42,7 @@ final class PeerAudiences {
 
   private static final Predicate<PeerId> NOBODY = _ -> false;
 
-  /** The cached audience of one neighbour. */
+  /// The cached audience of one neighbour.
   private static final class Audience {
     private long[] sortedIds = {};
     private long refreshAt = Long.MIN_VALUE;
@@ -59,7 +55,7 @@ final class PeerAudiences {
   @LateInit private Buffer answer;
   private long answerExpiresAt = Long.MIN_VALUE;
 
-  /** Starts serving requests for this node's audience in a topic. */
+  /// Starts serving requests for this node's audience in a topic.
   PeerAudiences(Host host, @Nullable Topic topic) {
     this.host = host;
     this.topic = topic;
@@ -67,7 +63,7 @@ final class PeerAudiences {
         host, PROTOCOL, new StreamLimits(2, 2), REQUEST, _ -> Future.succeededFuture(answer()));
   }
 
-  /** The audience of a neighbour that has just sent its own records, as far as it is known. */
+  /// The audience of a neighbour that has just sent its own records, as far as it is known.
   Predicate<PeerId> of(PeerId origin) {
     if (!takesPart(origin)) {
       return NOBODY;
@@ -104,10 +100,8 @@ final class PeerAudiences {
     return ids;
   }
 
-  /**
-   * Encodes this node's audience. It lists only peers that support the audience protocol, since
-   * others may penalize a mesh peer that forwards too little.
-   */
+  /// Encodes this node's audience. It lists only peers that support the audience protocol, since
+  /// others may penalize a mesh peer that forwards too little.
   private Buffer answer() {
     if (now() >= answerExpiresAt) {
       answerExpiresAt = now() + ANSWER_MILLIS;
@@ -125,7 +119,7 @@ final class PeerAudiences {
     return connection != null && connection.info() != null && connection.info().speaks(PROTOCOL);
   }
 
-  /** The last 8 bytes of a peer id. They are part of its key, or of the key's hash. */
+  /// The last 8 bytes of a peer id. They are part of its key, or of the key's hash.
   static long shortId(PeerId peer) {
     byte[] id = peer.bytes();
     return ByteBuffer.wrap(id).getLong(id.length - Long.BYTES);

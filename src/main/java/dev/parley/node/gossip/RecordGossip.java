@@ -25,19 +25,17 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/**
- * Publishes the records of this node to the mesh and receives those of other nodes. Confined to the
- * libp2p event loop.
- */
+/// Publishes the records of this node to the mesh and receives those of other nodes. Confined to
+/// the libp2p event loop.
 public final class RecordGossip {
 
-  /** The topic of records and queries. */
+  /// The topic of records and queries.
   public static final String COMMANDS = "p2p-mes/commands";
 
-  /** The topic of the records of files. */
+  /// The topic of the records of files.
   public static final String FILES = "p2p-mes/files";
 
-  /** The topic of responses to queries. */
+  /// The topic of responses to queries.
   public static final String RESPONSES = "p2p-mes/responses";
 
   private static final TopicOptions TOPIC =
@@ -45,7 +43,7 @@ public final class RecordGossip {
 
   private final PubSub pubsub;
 
-  /** The topics of records, by name. */
+  /// The topics of records, by name.
   private final Map<String, Topic> topics = new LinkedHashMap<>();
 
   private final Topic responses;
@@ -54,11 +52,9 @@ public final class RecordGossip {
   private final GossipCounters counters;
   private final SignalGossip signals;
 
-  /**
-   * Starts GossipSub and joins the topics. Must be called before the host listens.
-   *
-   * @param syncScore a peer's penalty for forged records in sync, which adds to its gossip score
-   */
+  /// Starts GossipSub and joins the topics. Must be called before the host listens.
+  ///
+  /// @param syncScore a peer's penalty for forged records in sync, which adds to its gossip score
   public RecordGossip(
       Host host,
       RecordVerifier verifier,
@@ -93,17 +89,17 @@ public final class RecordGossip {
     signals = new SignalGossip(loop, pubsub, verifier);
   }
 
-  /** The id by which pubsub recognises duplicates: a hash of the data. */
+  /// The id by which pubsub recognises duplicates: a hash of the data.
   public static byte[] messageId(PubSubMessage message) {
     return Blake3.hash(message.data().getBytes());
   }
 
-  /** Publishes committed records. They must be from clients of this node, not from its peers. */
+  /// Publishes committed records. They must be from clients of this node, not from its peers.
   public void committed(List<SignedRecord> records) {
     publisher.committed(records);
   }
 
-  /** Asks the mesh for records and stores those that arrive. */
+  /// Asks the mesh for records and stores those that arrive.
   public Future<Outcomes> ask(Domain domain, List<Hash> keys) {
     return queries.ask(domain, keys);
   }
@@ -116,7 +112,7 @@ public final class RecordGossip {
     return pubsub;
   }
 
-  /** The names of the topics of records in whose mesh a peer is. */
+  /// The names of the topics of records in whose mesh a peer is.
   public List<String> meshesWith(PeerId peer) {
     return Stream.concat(topics.values().stream(), Stream.of(responses))
         .filter(topic -> topic.meshPeers().contains(peer))
@@ -128,7 +124,7 @@ public final class RecordGossip {
     return counters.state(pubsub.stats().reconnects(), signals.state());
   }
 
-  /** Leaves the topics. */
+  /// Leaves the topics.
   public Future<Void> close() {
     return pubsub.close();
   }

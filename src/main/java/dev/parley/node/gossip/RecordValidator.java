@@ -22,19 +22,15 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The GossipSub validator for records: decides whether an inbound message is forwarded to the mesh,
- * ignored or rejected, and stores its valid records. Decoding and signature verification run on a
- * worker; the rest runs on the libp2p event loop.
- */
+/// The GossipSub validator for records: decides whether an inbound message is forwarded to the
+/// mesh, ignored or rejected, and stores its valid records. Decoding and signature verification run
+/// on a worker; the rest runs on the libp2p event loop.
 final class RecordValidator {
 
   private static final Logger LOG = LoggerFactory.getLogger(RecordValidator.class);
 
-  /**
-   * The maximum age of a forwarded record: nodes publish within a minute of timestamping, plus
-   * clock skew.
-   */
+  /// The maximum age of a forwarded record: nodes publish within a minute of timestamping, plus
+  /// clock skew.
   private static final long FRESH_MILLIS = 120_000;
 
   private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -45,9 +41,7 @@ final class RecordValidator {
   private final Consumer<PubSubMessage> fromOrigin;
   private long warnedAt = System.nanoTime() - WARNING_INTERVAL_NANOS;
 
-  /**
-   * @param fromOrigin called with each accepted message whose sender is the origin of its records
-   */
+  /// @param fromOrigin called with each accepted message whose sender is the origin of its records
   RecordValidator(
       RecordVerifier verifier,
       MeshQueries queries,
@@ -59,7 +53,7 @@ final class RecordValidator {
     this.fromOrigin = fromOrigin;
   }
 
-  /** Decodes a message on a worker, and returns what remains to be done on the loop. */
+  /// Decodes a message on a worker, and returns what remains to be done on the loop.
   private interface Decoder {
     Supplier<Future<Validation>> decode(byte[] data);
   }
@@ -90,7 +84,7 @@ final class RecordValidator {
         .onSuccess(this::count);
   }
 
-  /** Logs why a message was not validated. Sync would otherwise hide a bug. */
+  /// Logs why a message was not validated. Sync would otherwise hide a bug.
   private void report(Throwable failure) {
     boolean isOverload =
         failure instanceof RejectedExecutionException || Refusal.of(failure) == Refusal.OVERLOADED;
@@ -111,7 +105,7 @@ final class RecordValidator {
     }
   }
 
-  /** Decodes and verifies in one task, so that a record visits a worker once. */
+  /// Decodes and verifies in one task, so that a record visits a worker once.
   private Supplier<Future<Validation>> command(
       byte[] data, PubSubMessage received, long arrivedNanos) {
     GossipMessage message = GossipCodec.decode(data);
@@ -131,10 +125,8 @@ final class RecordValidator {
     };
   }
 
-  /**
-   * Decodes a query response. Its records are verified later, and only if this node or a neighbour
-   * has requested them.
-   */
+  /// Decodes a query response. Its records are verified later, and only if this node or a neighbour
+  /// has requested them.
   private Supplier<Future<Validation>> response(byte[] data) {
     GossipMessage message = GossipCodec.decode(data);
     return message instanceof GossipMessage.QueryResponse response
@@ -142,19 +134,15 @@ final class RecordValidator {
         : () -> misplaced(message);
   }
 
-  /**
-   * Rejects a message on the wrong topic, but only ignores an unknown variant, which may come from
-   * a later version.
-   */
+  /// Rejects a message on the wrong topic, but only ignores an unknown variant, which may come from
+  /// a later version.
   private static Future<Validation> misplaced(GossipMessage message) {
     return Future.succeededFuture(
         message instanceof GossipMessage.Ignored ? Validation.IGNORE : Validation.REJECT);
   }
 
-  /**
-   * Stores the records of a gossip message. A forged record rejects the whole message; a stale or
-   * future one only prevents forwarding.
-   */
+  /// Stores the records of a gossip message. A forged record rejects the whole message; a stale or
+  /// future one only prevents forwarding.
   private Future<Validation> store(
       List<Verified> records, PubSubMessage received, long arrivedNanos) {
     if (records.stream().anyMatch(one -> one.verdict() == Verdict.FORGED)) {
@@ -196,21 +184,17 @@ final class RecordValidator {
     return Validation.ACCEPT;
   }
 
-  /**
-   * Whether a peer is the origin of these records. Authors sign the origin, so a relaying peer
-   * cannot spoof it.
-   */
+  /// Whether a peer is the origin of these records. Authors sign the origin, so a relaying peer
+  /// cannot spoof it.
   private static boolean isOrigin(PeerId peer, List<Verified> records) {
     byte[] id = peer.bytes();
     return records.stream()
         .allMatch(one -> Arrays.equals(requireNonNull(one.record()).signed().origin().view(), id));
   }
 
-  /**
-   * Whether to forward a message: all its records are fresh, and at least half are new. Otherwise
-   * an attacker without any key could send old records through the whole mesh repeatedly, with
-   * other HLC timestamps or in other batches. A node that misses such a record gets it by sync.
-   */
+  /// Whether to forward a message: all its records are fresh, and at least half are new. Otherwise
+  /// an attacker without any key could send old records through the whole mesh repeatedly, with
+  /// other HLC timestamps or in other batches. A node that misses such a record gets it by sync.
   private boolean shouldForward(List<Verified> records) {
     long fresh = Hlc.of(Math.max(0, verifier.nowMs() - FRESH_MILLIS), 0);
     int news = 0;

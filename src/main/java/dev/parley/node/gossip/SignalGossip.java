@@ -23,18 +23,16 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Exchanges typing signals with other nodes. They have a topic of their own, so nodes that do not
- * know them never get one, and records never wait behind them. Confined to the libp2p event loop.
- */
+/// Exchanges typing signals with other nodes. They have a topic of their own, so nodes that do not
+/// know them never get one, and records never wait behind them. Confined to the libp2p event loop.
 public final class SignalGossip {
 
   public static final String TOPIC = "p2p-mes/signals";
 
-  /** The rate limit on typing signals, both from each neighbour and from this node. */
+  /// The rate limit on typing signals, both from each neighbour and from this node.
   static final int MAX_PER_SECOND = 50;
 
-  /** The largest message of the topic; a signal has about 240 bytes. */
+  /// The largest message of the topic; a signal has about 240 bytes.
   private static final int MAX_BYTES = 1_024;
 
   private static final int REMEMBERED_NEIGHBOURS = 4_096;
@@ -61,12 +59,12 @@ public final class SignalGossip {
     topic.validator(message -> validate(message).onSuccess(this::count));
   }
 
-  /** Sets the handler for verified typing signals from other nodes. */
+  /// Sets the handler for verified typing signals from other nodes.
   void handler(Consumer<Signal> handler) {
     this.handler = handler;
   }
 
-  /** Publishes a client's typing signal, unless that would exceed the neighbours' rate limit. */
+  /// Publishes a client's typing signal, unless that would exceed the neighbours' rate limit.
   void publish(Signal signal) {
     if (gate.tryPass(signal) && own.tryTake(loop.now())) {
       topic.publish(Buffer.buffer(encode(signal))).onSuccess(_ -> published++);
@@ -75,10 +73,8 @@ public final class SignalGossip {
     }
   }
 
-  /**
-   * Validates a typing signal. Only forgeries are penalized, since an honest peer may forward late
-   * or excess signals.
-   */
+  /// Validates a typing signal. Only forgeries are penalized, since an honest peer may forward late
+  /// or excess signals.
   private Future<Validation> validate(PubSubMessage message) {
     if (!neighbours.tryTake(message.receivedFrom(), loop.now())) {
       return Future.succeededFuture(Validation.IGNORE);
@@ -122,7 +118,7 @@ public final class SignalGossip {
     return new CborOutput(320).map(1).key(VARIANT).toArray(List.of(SignalCodec.encode(signal)));
   }
 
-  /** Decodes a signal; returns null for an unknown variant from a newer version. */
+  /// Decodes a signal; returns null for an unknown variant from a newer version.
   private static @Nullable Signal decode(byte[] encoded) {
     try (CborInput in = new CborInput(encoded)) {
       if (in.map() != 1) {

@@ -1,8 +1,5 @@
-/**
- * Gossip, the fast path of replication: {@link GossipVerticle} broadcasts new records over
- * GossipSub, and verifies and stores those from peers. Anti-entropy sync repairs what gossip
- * misses.
- */
+/// Gossip, the fast path of replication: [GossipVerticle] broadcasts new records over GossipSub,
+/// and verifies and stores those from peers. Anti-entropy sync repairs what gossip misses.
 @NullMarked
 package dev.parley.node.gossip;
 

@@ -12,30 +12,28 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Options of the HTTP server. Immutable; start from {@link #defaults()}.
- *
- * @param listens whether the node opens a port for the API, on; without one it serves only the
- *     routers that an application mounts
- * @param access who may use the node, local
- * @param host the interface to listen on, 127.0.0.1
- * @param port 3000; 0 for a free one
- * @param instances event loops that share the port: one per core, or fewer if the heap is small
- * @param limits sizes, counts and times
- * @param streams limits of event streams
- * @param perAddress rate limit of one user, 200/s and 1 000 at once
- * @param perIp rate limit of one IPv4 address or IPv6 /64, 2 000/s and 10 000 at once
- * @param ipBytesPerDay what one such address may write at an open node, 200 MB; 0 for no limit
- * @param trustForwardedFor whether the last entry of X-Forwarded-For is the client's address, off;
- *     only safe behind a proxy that appends it
- * @param corsOrigins origins whose pages may call the API, {@code *} for all; none: all, or only
- *     this machine's if the server {@linkplain #isLocal is local}
- * @param otherNodes where clients go on when this node fails, unless it is private; none
- * @param showPeers whether {@code GET /node} shows the peers' identities to everybody; off
- * @param operations a separate port for metrics and health; null to serve no metrics
- * @param https a second port, with TLS; off
- * @param pool what a node in a pool or behind a load balancer needs; nothing
- */
+/// Options of the HTTP server. Immutable; start from [#defaults()].
+///
+/// @param listens whether the node opens a port for the API, on; without one it serves only the
+///   routers that an application mounts
+/// @param access who may use the node, local
+/// @param host the interface to listen on, 127.0.0.1
+/// @param port 3000; 0 for a free one
+/// @param instances event loops that share the port: one per core, or fewer if the heap is small
+/// @param limits sizes, counts and times
+/// @param streams limits of event streams
+/// @param perAddress rate limit of one user, 200/s and 1 000 at once
+/// @param perIp rate limit of one IPv4 address or IPv6 /64, 2 000/s and 10 000 at once
+/// @param ipBytesPerDay what one such address may write at an open node, 200 MB; 0 for no limit
+/// @param trustForwardedFor whether the last entry of X-Forwarded-For is the client's address, off;
+///   only safe behind a proxy that appends it
+/// @param corsOrigins origins whose pages may call the API, `*` for all; none: all, or only this
+///   machine's if the server [is local][#isLocal]
+/// @param otherNodes where clients go on when this node fails, unless it is private; none
+/// @param showPeers whether `GET /node` shows the peers' identities to everybody; off
+/// @param operations a separate port for metrics and health; null to serve no metrics
+/// @param https a second port, with TLS; off
+/// @param pool what a node in a pool or behind a load balancer needs; nothing
 public record HttpOptions(
     boolean listens,
     Access access,
@@ -57,7 +55,7 @@ public record HttpOptions(
 
   private static final long INSTANCE_HEAP = 64 << 20;
 
-  /** The separate port for health and metrics; 0 for a free one. */
+  /// The separate port for health and metrics; 0 for a free one.
   public record OperationsListener(String host, int port) {
 
     public OperationsListener {
@@ -98,27 +96,25 @@ public record HttpOptions(
         PoolOptions.NONE);
   }
 
-  /**
-   * Returns the default number of event loops: one per core, or fewer if the heap is too small for
-   * their responses.
-   */
+  /// Returns the default number of event loops: one per core, or fewer if the heap is too small for
+  /// their responses.
   private static int instancesByDefault() {
     Runtime java = Runtime.getRuntime();
     return (int)
         Math.max(1, Math.min(java.availableProcessors(), java.maxMemory() / INSTANCE_HEAP));
   }
 
-  /** Whether the server serves only programs on this machine, without a proxy. */
+  /// Whether the server serves only programs on this machine, without a proxy.
   public boolean isLocal() {
     return LocalMachine.isHost(host) && !trustForwardedFor && !https.isOn();
   }
 
-  /** Whether there is any port for the API, with or without TLS. */
+  /// Whether there is any port for the API, with or without TLS.
   boolean hasPort() {
     return listens || https.isOn();
   }
 
-  /** Whether the metrics have a listener that other machines can reach. */
+  /// Whether the metrics have a listener that other machines can reach.
   public boolean exposesMetrics() {
     return operations != null && !LocalMachine.isHost(operations.host());
   }
@@ -131,10 +127,8 @@ public record HttpOptions(
     });
   }
 
-  /**
-   * Returns options without an HTTP listener, for an API that an application mounts on its own
-   * server.
-   */
+  /// Returns options without an HTTP listener, for an API that an application mounts on its own
+  /// server.
   public HttpOptions withoutPort() {
     return with(copy -> copy.listens = false);
   }
@@ -178,7 +172,7 @@ public record HttpOptions(
     return copy.toOptions();
   }
 
-  /** A mutable copy of the options, for the {@code with} methods. */
+  /// A mutable copy of the options, for the `with` methods.
   private final class Copy {
     boolean listens = listens();
     Access access = access();

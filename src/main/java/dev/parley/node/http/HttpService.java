@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP server of a node: the API, the pages and monitoring. */
+/// The HTTP server of a node: the API, the pages and monitoring.
 public final class HttpService {
 
   private final Vertx vertx;
@@ -43,38 +43,38 @@ public final class HttpService {
     garbageCollections.bindTo(meters);
   }
 
-  /** Starts the server. */
+  /// Starts the server.
   public static Future<HttpService> open(
       Vertx vertx, HttpOptions options, MeterRegistry meters, ApiFactory factory) {
     return new HttpService(vertx, options, meters, factory).open();
   }
 
-  /** A new router with the API, for the server of an application. */
+  /// A new router with the API, for the server of an application.
   public Router router() {
     return mounted.router();
   }
 
-  /** Returns the number of API verticles; 0 if the node has no server of its own. */
+  /// Returns the number of API verticles; 0 if the node has no server of its own.
   public int instances() {
     return verticles.size();
   }
 
-  /** The port of the API; -1 if the node has no server of its own. */
+  /// The port of the API; -1 if the node has no server of its own.
   public int port() {
     return verticles.isEmpty() ? -1 : verticles.getFirst().port();
   }
 
-  /** The port with TLS; -1 if there is none. */
+  /// The port with TLS; -1 if there is none.
   public int httpsPort() {
     return verticles.isEmpty() ? -1 : verticles.getFirst().httpsPort();
   }
 
-  /** The port of the metrics; -1 if they are not served. */
+  /// The port of the metrics; -1 if they are not served.
   public int operationsPort() {
     return operations == null ? -1 : operations.port();
   }
 
-  /** Stops listening and closes all connections. */
+  /// Stops listening and closes all connections.
   public Future<Void> close() {
     factory.close();
     garbageCollections.close();

@@ -29,12 +29,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One event loop of the HTTP server. All instances share a port: {@link HttpService} deploys them.
- */
+/// One event loop of the HTTP server. All instances share a port: [HttpService] deploys them.
 final class HttpVerticle extends VerticleBase {
 
-  /** The graceful shutdown timeout for in-flight requests, after the node has drained. */
+  /// The graceful shutdown timeout for in-flight requests, after the node has drained.
   private static final int LAST_REQUESTS_SECONDS = 10;
 
   private static final CharSequence HSTS = HttpHeaders.createOptimized("strict-transport-security");
@@ -52,10 +50,8 @@ final class HttpVerticle extends VerticleBase {
   private @Nullable HttpServer server;
   private @Nullable HttpServer secureServer;
 
-  /**
-   * @param listenOn the address for HTTP, which all instances share; null to disable it
-   * @param secureOn the same for HTTPS
-   */
+  /// @param listenOn the address for HTTP, which all instances share; null to disable it
+  /// @param secureOn the same for HTTPS
   HttpVerticle(
       ApiFactory factory,
       HttpOptions options,
@@ -87,10 +83,8 @@ final class HttpVerticle extends VerticleBase {
         .compose(_ -> listenWithTls(pipeline, router));
   }
 
-  /**
-   * Returns the connection limit per IP address. At a private node it applies only to connections
-   * that no member has authenticated.
-   */
+  /// Returns the connection limit per IP address. At a private node it applies only to connections
+  /// that no member has authenticated.
   private int perIp(HttpLimits limits) {
     if (options.trustForwardedFor()) {
       return limits.connections();
@@ -147,10 +141,8 @@ final class HttpVerticle extends VerticleBase {
     return drainConnections().eventually(this::awaitBlockingTasks);
   }
 
-  /**
-   * Waits for the context's ordered blocking tasks, which could not complete on a closed event
-   * loop.
-   */
+  /// Waits for the context's ordered blocking tasks, which could not complete on a closed event
+  /// loop.
   private Future<Void> awaitBlockingTasks() {
     return context.executeBlocking(() -> null);
   }

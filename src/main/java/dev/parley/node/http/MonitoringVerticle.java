@@ -10,7 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
 
-/** Serves the metrics and the probes on a port of their own. */
+/// Serves the metrics and the probes on a port of their own.
 final class MonitoringVerticle extends VerticleBase {
 
   private final ApiFactory factory;

@@ -18,11 +18,9 @@ import io.vertx.ext.web.Router;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Serves the API on the servers of an application. The parts of the API are not thread-safe, so
- * each Vert.x context gets its own with its first request, and keeps them until its verticle is
- * undeployed or the node is closed.
- */
+/// Serves the API on the servers of an application. The parts of the API are not thread-safe, so
+/// each Vert.x context gets its own with its first request, and keeps them until its verticle is
+/// undeployed or the node is closed.
 final class MountedApi {
 
   private final Vertx vertx;
@@ -39,7 +37,7 @@ final class MountedApi {
     return EndpointRouter.forApplication(vertx, this::handle);
   }
 
-  /** Ends the event streams, and rejects further requests. */
+  /// Ends the event streams, and rejects further requests.
   Future<Void> close() {
     closed = true;
     return Future.join(instances.values().stream().map(Instance::close).toList()).mapEmpty();
@@ -87,7 +85,7 @@ final class MountedApi {
         .end(error.toJson().toString());
   }
 
-  /** The API of one context. Create it on that context. */
+  /// The API of one context. Create it on that context.
   private final class Instance {
 
     private final NettyContext context;

@@ -8,15 +8,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Caches a response of the store for {@code GET /node}, which everybody may call. Confined to one
- * Vert.x context.
- */
+/// Caches a response of the store for `GET /node`, which everybody may call. Confined to one Vert.x
+/// context.
 public final class CachedReply<T extends @Nullable Object> {
 
   private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A short store timeout, so that {@code GET /node} responds even while the store is busy. */
+  /// A short store timeout, so that `GET /node` responds even while the store is busy.
   private static final long TIMEOUT_MS = 400;
 
   private final Supplier<Future<T>> question;
@@ -25,16 +23,14 @@ public final class CachedReply<T extends @Nullable Object> {
   private @Nullable Future<T> asked;
   private long askedAt;
 
-  /**
-   * @param initial the value returned until the store has responded
-   */
+  /// @param initial the value returned until the store has responded
   public CachedReply(Supplier<Future<T>> question, @Nullable T initial, LongSupplier nanoTime) {
     this.question = question;
     this.known = initial;
     this.nanoTime = nanoTime;
   }
 
-  /** The response, at most a second old unless the store is busy. Never fails. */
+  /// The response, at most a second old unless the store is busy. Never fails.
   public Future<T> latest() {
     long now = nanoTime.getAsLong();
     if (asked == null || now - askedAt > MAX_AGE_NANOS) {
@@ -49,10 +45,8 @@ public final class CachedReply<T extends @Nullable Object> {
     return asked;
   }
 
-  /**
-   * Caches a reply. An equal reply keeps the previous instance, so that callers can compare by
-   * identity.
-   */
+  /// Caches a reply. An equal reply keeps the previous instance, so that callers can compare by
+  /// identity.
   private T remember(T answer) {
     known = answer.equals(known) ? known : answer;
     return requireNonNull(known);

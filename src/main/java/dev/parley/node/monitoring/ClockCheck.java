@@ -5,20 +5,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Looks for a majority of members whose clocks contradict this node's. */
+/// Looks for a majority of members whose clocks contradict this node's.
 final class ClockCheck {
 
-  /** Beyond this skew, clients refuse to sign leaves, removals and purges. */
+  /// Beyond this skew, clients refuse to sign leaves, removals and purges.
   private static final long MAX_SKEW_MS = 20_000;
 
-  /** A single member's device is more likely to be wrong than the node. */
+  /// A single member's device is more likely to be wrong than the node.
   private static final int MIN_MEMBERS = 2;
 
   private ClockCheck() {}
 
-  /**
-   * @param skews how far this node's clock is ahead of each member's
-   */
+  /// @param skews how far this node's clock is ahead of each member's
   static void members(List<Long> skews, List<Finding> found) {
     for (int sign : new int[] {1, -1}) {
       List<Long> off = skews.stream().filter(skew -> sign * skew > MAX_SKEW_MS).sorted().toList();

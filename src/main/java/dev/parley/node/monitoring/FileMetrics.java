@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.ToLongFunction;
 
-/** The metrics of attachment storage. */
+/// The metrics of attachment storage.
 public final class FileMetrics {
 
   private final MeterRegistry registry;
@@ -28,7 +28,7 @@ public final class FileMetrics {
     counter("parley.files.freed", "Files deleted because they were not live", FileStats::freed);
   }
 
-  /** Sets the values for the next scrape. */
+  /// Sets the values for the next scrape.
   public void update(FileStats latest) {
     stats = latest;
   }

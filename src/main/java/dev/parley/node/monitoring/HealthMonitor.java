@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds a node's problems from regular observations, and remembers when each began. */
+/// Finds a node's problems from regular observations, and remembers when each began.
 public final class HealthMonitor {
 
   private final RecentCounts counts = new RecentCounts();
@@ -26,15 +26,13 @@ public final class HealthMonitor {
   private List<RecoveryCheck> recoveryChecks = List.of();
   @LateInit private Observation now;
 
-  /**
-   * @param isRemoved whether the node has the roster of a private network that does not list it
-   */
+  /// @param isRemoved whether the node has the roster of a private network that does not list it
   public HealthMonitor(NodeDescription node, BooleanSupplier isRemoved) {
     this.node = node;
     this.isRemoved = isRemoved;
   }
 
-  /** Adds an observation. Call it every ten seconds, and before any other method. */
+  /// Adds an observation. Call it every ten seconds, and before any other method.
   public void observe(Observation observation) {
     now = observation;
     counts.add(now);
@@ -91,32 +89,32 @@ public final class HealthMonitor {
     return now;
   }
 
-  /** The problems, the worst first. */
+  /// The problems, the worst first.
   public List<Problem> problems() {
     return List.copyOf(problems.values());
   }
 
-  /** Returns the disaster recovery checks; empty while the store does not respond. */
+  /// Returns the disaster recovery checks; empty while the store does not respond.
   public List<RecoveryCheck> recoveryChecks() {
     return recoveryChecks;
   }
 
-  /** The connected and the recently lost peers; peers with problems come first. */
+  /// The connected and the recently lost peers; peers with problems come first.
   public List<PeerView> peers() {
     return peers.peers();
   }
 
-  /** Messages stored in the last minute; null in the first minute. */
+  /// Messages stored in the last minute; null in the first minute.
   public @Nullable Long messagesPerMinute() {
     return counts.messagesPerMinute();
   }
 
-  /** When the disk will be full at the current rate; null if unknown or never. */
+  /// When the disk will be full at the current rate; null if unknown or never.
   public @Nullable Long diskFullInMs() {
     return disk.fullInMs(now.nowMs(), now.condition().freeBytes(), now.condition().minFreeBytes());
   }
 
-  /** Returns the overall health: {@code well}, {@code attention} or {@code failing}. */
+  /// Returns the overall health: `well`, `attention` or `failing`.
   public String state() {
     return switch (worst()) {
       case ERROR -> "failing";
@@ -133,7 +131,7 @@ public final class HealthMonitor {
     return problems.keySet().stream().map(Code::level).min(Level::compareTo).orElse(Level.NOTE);
   }
 
-  /** Returns a one-line health summary. */
+  /// Returns a one-line health summary.
   public String summary() {
     String first = "";
     if (worst() == Level.NOTE) {

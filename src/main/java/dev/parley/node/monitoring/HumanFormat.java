@@ -2,12 +2,12 @@ package dev.parley.node.monitoring;
 
 import java.util.concurrent.TimeUnit;
 
-/** Formats durations and counts for people. */
+/// Formats durations and counts for people.
 final class HumanFormat {
 
   private HumanFormat() {}
 
-  /** Formats a duration, such as {@code 5 days}. Beyond three months, the unit is months. */
+  /// Formats a duration, such as `5 days`. Beyond three months, the unit is months.
   static String time(long millis) {
     long hours = TimeUnit.MILLISECONDS.toHours(millis);
     long days = hours / 24;
@@ -17,7 +17,7 @@ final class HumanFormat {
     return days >= 2 ? days + " days" : count(Math.max(1, hours), "hour");
   }
 
-  /** Formats a duration that may be shorter than an hour, such as {@code 45 seconds}. */
+  /// Formats a duration that may be shorter than an hour, such as `45 seconds`.
   static String shortTime(long millis) {
     long seconds = Math.round(millis / 1e3);
     if (seconds < 120) {

@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
 
-/** Measures how late the timers of an event loop run. Blocking code delays all its connections. */
+/// Measures how late the timers of an event loop run. Blocking code delays all its connections.
 public final class LoopDelay {
 
   private static final String NAME = "parley.event.loop.delay";
@@ -18,7 +18,7 @@ public final class LoopDelay {
     schedule();
   }
 
-  /** Measures the caller's event loop until its verticle is undeployed. */
+  /// Measures the caller's event loop until its verticle is undeployed.
   public static void measure(Vertx vertx, int instance, MeterRegistry registry) {
     LoopDelay delay = register(instance, registry);
     vertx.setPeriodic(PERIOD_MS, _ -> delay.fired());
@@ -35,7 +35,7 @@ public final class LoopDelay {
     return delay;
   }
 
-  /** Returns the lag of the slowest event loop that is measured in a registry. */
+  /// Returns the lag of the slowest event loop that is measured in a registry.
   public static long longestMs(MeterRegistry registry) {
     return (long)
         (1e3 * registry.find(NAME).gauges().stream().mapToDouble(Gauge::value).max().orElse(0));

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** The latest clock skew of each recently seen member. Thread-safe. */
+/// The latest clock skew of each recently seen member. Thread-safe.
 public final class MemberClocks {
 
   private static final int MAX_MEMBERS = 100;
   private static final long MAX_AGE_MS = TimeUnit.DAYS.toMillis(1);
 
-  /** A larger difference between the wall clock's and the monotonic clock's progress is a step. */
+  /// A larger difference between the wall clock's and the monotonic clock's progress is a step.
   private static final long STEP_MS = 5_000;
 
   private record Report(long skewMs, long wallMs, long nanos) {}
@@ -28,20 +28,18 @@ public final class MemberClocks {
     this.nanoTime = nanoTime;
   }
 
-  /**
-   * @param skewMs how far this node's clock is ahead of the member's
-   */
+  /// @param skewMs how far this node's clock is ahead of the member's
   public synchronized void report(Address member, long skewMs) {
     reports.put(member, new Report(skewMs, clock.millis(), nanoTime.getAsLong()));
   }
 
-  /** Returns how far this node's clock is ahead of each member's, in milliseconds. */
+  /// Returns how far this node's clock is ahead of each member's, in milliseconds.
   public synchronized List<Long> skews() {
     reports.values().removeIf(this::isObsolete);
     return reports.values().stream().map(Report::skewMs).toList();
   }
 
-  /** Setting this node's clock voids all reports, since members may not reconnect for hours. */
+  /// Setting this node's clock voids all reports, since members may not reconnect for hours.
   private boolean isObsolete(Report report) {
     long ageMs = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - report.nanos());
     return ageMs > MAX_AGE_MS || Math.abs(clock.millis() - report.wallMs() - ageMs) > STEP_MS;

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Looks for problems between this node and its peers. */
+/// Looks for problems between this node and its peers.
 final class NetworkChecks {
 
   private static final long LONG_MS = TimeUnit.MINUTES.toMillis(5);
@@ -74,7 +74,7 @@ final class NetworkChecks {
     }
   }
 
-  /** Looks for faults of replication that are normal for a while. */
+  /// Looks for faults of replication that are normal for a while.
   static void lasting(
       Observation now, RecentCounts counts, long catchingUpMs, List<Finding> found) {
     if (catchingUpMs >= CATCH_UP_MS) {

@@ -9,10 +9,10 @@ import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.List;
 
-/** Writes the state of the network for {@code GET /node}. */
+/// Writes the state of the network for `GET /node`.
 public final class NetworkJson {
 
-  /** Limits the response to about 60 KB, because the endpoint needs no signature. */
+  /// Limits the response to about 60 KB, because the endpoint needs no signature.
   static final int MAX_PEERS = 100;
 
   private final long nowMs;
@@ -21,7 +21,7 @@ public final class NetworkJson {
     this.nowMs = nowMs;
   }
 
-  /** The peers to show, those of the gossip mesh first. */
+  /// The peers to show, those of the gossip mesh first.
   static List<Peer> shown(NetworkState state) {
     return state.peers().stream()
         .sorted(Comparator.comparing((Peer peer) -> peer.mesh().isEmpty()))
@@ -29,9 +29,7 @@ public final class NetworkJson {
         .toList();
   }
 
-  /**
-   * @param withPeers whether to include the peers' identities, and not only their sync state
-   */
+  /// @param withPeers whether to include the peers' identities, and not only their sync state
   public JsonWriter write(JsonWriter json, NetworkState state, boolean withPeers) {
     json.object().field("catching_up", state.catchingUp());
     json.name("peers").array();
@@ -69,7 +67,7 @@ public final class NetworkJson {
     json.field("last_session", peer.lastSession());
   }
 
-  /** Writes a number rounded to two decimals; null for NaN and infinity, which JSON lacks. */
+  /// Writes a number rounded to two decimals; null for NaN and infinity, which JSON lacks.
   private static JsonWriter rounded(JsonWriter json, double value) {
     return Double.isFinite(value)
         ? json.number(

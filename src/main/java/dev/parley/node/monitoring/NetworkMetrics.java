@@ -16,13 +16,11 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
-/**
- * Metrics of the network, updated at each scrape. Labels have fixed sets of values, except for the
- * ids of peers: their number is limited, and those of disconnected peers are removed.
- */
+/// Metrics of the network, updated at each scrape. Labels have fixed sets of values, except for the
+/// ids of peers: their number is limited, and those of disconnected peers are removed.
 public final class NetworkMetrics {
 
-  /** Peers with time series of their own, one per domain. */
+  /// Peers with time series of their own, one per domain.
   static final int MAX_PEERS = 50;
 
   private static final double MICROS = 1e6;
@@ -48,7 +46,7 @@ public final class NetworkMetrics {
     files();
   }
 
-  /** Sets the state for the next scrape. Blocks for a moment: not for event loops. */
+  /// Sets the state for the next scrape. Blocks for a moment: not for event loops.
   public synchronized void update(NetworkState newState) {
     state = newState;
     ages.register(ages(newState), true);
@@ -245,7 +243,7 @@ public final class NetworkMetrics {
         all -> count(all, matches));
   }
 
-  /** Whether the last sync session found the peer in sync in all domains. */
+  /// Whether the last sync session found the peer in sync in all domains.
   private static boolean isEqual(Peer peer) {
     return !peer.domains().isEmpty()
         && peer.domains().stream()

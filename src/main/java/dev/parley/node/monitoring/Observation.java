@@ -7,12 +7,10 @@ import dev.parley.node.bus.files.FileStats;
 import dev.parley.node.bus.network.NetworkState;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state of a node at one time.
- *
- * @param recovery null if the store does not respond
- * @param networkAnswers if false, {@code network} is only the last known state
- */
+/// The state of a node at one time.
+///
+/// @param recovery null if the store does not respond
+/// @param networkAnswers if false, `network` is only the last known state
 public record Observation(
     long nowMs,
     @Nullable StoreStats store,

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The connected peers, and those that were lost in the last hours. */
+/// The connected peers, and those that were lost in the last hours.
 final class PeerLog {
 
   private static final long KEPT_MS = TimeUnit.HOURS.toMillis(6);
@@ -37,7 +37,7 @@ final class PeerLog {
     lost.values().removeIf(peer -> nowMs - peer.lostMs() > KEPT_MS);
   }
 
-  /** All peers; peers with problems come first. */
+  /// All peers; peers with problems come first.
   List<PeerView> peers() {
     List<PeerView> peers = new ArrayList<>(lost.values());
     connected.values().forEach(peer -> peers.add(new PeerView(peer, 0)));

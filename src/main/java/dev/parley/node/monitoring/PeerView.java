@@ -5,24 +5,22 @@ import dev.parley.node.bus.network.NetworkState.Peer;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 
-/**
- * A peer as an operator sees it.
- *
- * @param lostMs when its connection ended, 0 while it is connected
- */
+/// A peer as an operator sees it.
+///
+/// @param lostMs when its connection ended, 0 while it is connected
 public record PeerView(Peer peer, long lostMs) {
 
   private static final long SILENT_MS = 30_000;
 
-  /** A peer's sync state. */
+  /// A peer's sync state.
   public enum State {
-    /** The last sync sessions with the peer failed, or it has disconnected. */
+    /// The last sync sessions with the peer failed, or it has disconnected.
     SILENT,
-    /** The peer has records that this node is missing. */
+    /// The peer has records that this node is missing.
     AHEAD,
-    /** The peer is missing records that this node has. */
+    /// The peer is missing records that this node has.
     BEHIND,
-    /** No sync session with the peer has finished yet. */
+    /// No sync session with the peer has finished yet.
     NEW,
     SAME;
 
@@ -45,7 +43,7 @@ public record PeerView(Peer peer, long lostMs) {
     return equalAt() == 0 ? State.NEW : State.SAME;
   }
 
-  /** Returns when the peer was last in sync in all common domains; 0 for never. */
+  /// Returns when the peer was last in sync in all common domains; 0 for never.
   public long equalAt() {
     return peer.equalAt();
   }

@@ -8,15 +8,13 @@ import dev.parley.protocol.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Checks whether push notifications would survive the loss of a public node. A replica without a
- * public URL is left out: it serves no phones, and should not have the pool's secret.
- */
+/// Checks whether push notifications would survive the loss of a public node. A replica without a
+/// public URL is left out: it serves no phones, and should not have the pool's secret.
 final class PoolCheck {
 
   private PoolCheck() {}
 
-  /** Returns nothing unless this node and a connected one are public. */
+  /// Returns nothing unless this node and a connected one are public.
   static Optional<RecoveryCheck> of(
       NodeId self, RecoveryState.Roster roster, NetworkState network) {
     List<RecoveryState.Node> nodes = roster.nodes().stream().filter(PoolCheck::isPublic).toList();
@@ -46,7 +44,7 @@ final class PoolCheck {
         0);
   }
 
-  /** Browsers offer Web Push only over HTTPS, which a replica at home does not have. */
+  /// Browsers offer Web Push only over HTTPS, which a replica at home does not have.
   private static boolean isPublic(RecoveryState.Node node) {
     return node.url() != null && node.url().startsWith("https:");
   }

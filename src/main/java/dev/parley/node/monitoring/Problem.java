@@ -3,13 +3,11 @@ package dev.parley.node.monitoring;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * A problem that the health checks report to the operator.
- *
- * @param sinceMs when it began, in Unix milliseconds
- * @param reason a description, with the observed values
- * @param values the observed values by name, for programs
- */
+/// A problem that the health checks report to the operator.
+///
+/// @param sinceMs when it began, in Unix milliseconds
+/// @param reason a description, with the observed values
+/// @param values the observed values by name, for programs
 public record Problem(Code code, long sinceMs, String reason, Map<String, Long> values) {
 
   public Problem {
@@ -17,11 +15,11 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
   }
 
   public enum Level {
-    /** The node does not work. */
+    /// The node does not work.
     ERROR,
-    /** The node works, but needs attention. */
+    /// The node works, but needs attention.
     WARNING,
-    /** The problem is temporary or may be intended, or nothing can be done about it. */
+    /// The problem is temporary or may be intended, or nothing can be done about it.
     NOTE;
 
     @Override
@@ -30,7 +28,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     }
   }
 
-  /** The kinds of problems, the worst first. Their texts are the same for each occurrence. */
+  /// The kinds of problems, the worst first. Their texts are the same for each occurrence.
   public enum Code {
     STORE_SILENT(
         Level.ERROR,
@@ -241,7 +239,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
       return remedy;
     }
 
-    /** Returns the path of the documentation page for this problem. */
+    /// Returns the path of the documentation page for this problem.
     public String help() {
       return "/docs/" + help;
     }

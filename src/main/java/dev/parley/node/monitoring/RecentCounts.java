@@ -10,7 +10,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** How much counters have grown in the last ten minutes. */
+/// How much counters have grown in the last ten minutes.
 final class RecentCounts {
 
   static final long WINDOW_MS = TimeUnit.MINUTES.toMillis(10);
@@ -43,7 +43,7 @@ final class RecentCounts {
     return grown(observation -> observation.network().sync().refused());
   }
 
-  /** Returns the largest value of the last ten minutes. */
+  /// Returns the largest value of the last ten minutes.
   long max(ToLongFunction<Observation> value) {
     return Stream.concat(samples.stream(), Stream.ofNullable(last))
         .mapToLong(value)
@@ -51,7 +51,7 @@ final class RecentCounts {
         .orElse(0);
   }
 
-  /** Whether a condition holds now, and has held at each sample for at least this long. */
+  /// Whether a condition holds now, and has held at each sample for at least this long.
   boolean hasHeld(long durationMs, Predicate<Observation> condition) {
     Observation now = requireNonNull(last);
     for (Observation sample : samples.reversed()) {
@@ -65,7 +65,7 @@ final class RecentCounts {
     return false;
   }
 
-  /** Whether a counter has grown in each half of the last ten minutes. */
+  /// Whether a counter has grown in each half of the last ten minutes.
   boolean keepsGrowing(ToLongFunction<Observation> counter) {
     Observation now = requireNonNull(last);
     long first = counter.applyAsLong(samples.getFirst());
@@ -74,13 +74,13 @@ final class RecentCounts {
     return first < halfway && halfway < counter.applyAsLong(now);
   }
 
-  /** The growth of a counter, never negative: counters are reset when their component restarts. */
+  /// The growth of a counter, never negative: counters are reset when their component restarts.
   private long grown(ToLongFunction<Observation> counter) {
     long first = counter.applyAsLong(samples.getFirst());
     return Math.max(0, counter.applyAsLong(last) - first);
   }
 
-  /** Messages stored in the last minute; null in the first minute. */
+  /// Messages stored in the last minute; null in the first minute.
   @Nullable Long messagesPerMinute() {
     if (last == null) {
       return null;

@@ -3,13 +3,11 @@ package dev.parley.node.monitoring;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The result of one disaster recovery check.
- *
- * @param text the finding, in a sentence or two
- * @param step the remedy; null if none is needed
- * @param timeMs the time that the text refers to, in Unix milliseconds; 0 if there is none
- */
+/// The result of one disaster recovery check.
+///
+/// @param text the finding, in a sentence or two
+/// @param step the remedy; null if none is needed
+/// @param timeMs the time that the text refers to, in Unix milliseconds; 0 if there is none
 public record RecoveryCheck(
     Topic topic, Risk risk, String text, @Nullable String step, long timeMs) {
 
@@ -29,7 +27,7 @@ public record RecoveryCheck(
       this.help = help;
     }
 
-    /** Returns the path of the documentation page for this check. */
+    /// Returns the path of the documentation page for this check.
     public String help() {
       return "/docs/" + help;
     }
@@ -40,12 +38,12 @@ public record RecoveryCheck(
     }
   }
 
-  /** The severity of a recovery check's result. Metrics export its ordinal. */
+  /// The severity of a recovery check's result. Metrics export its ordinal.
   public enum Risk {
     OK,
-    /** Recovery readiness could be improved. */
+    /// Recovery readiness could be improved.
     NOTE,
-    /** A single failure could destroy the network. */
+    /// A single failure could destroy the network.
     WARNING;
 
     @Override

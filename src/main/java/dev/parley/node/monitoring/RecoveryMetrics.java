@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The metrics of the {@link RecoveryCheck}s. An unknown result is reported as 0. */
+/// The metrics of the [RecoveryCheck]s. An unknown result is reported as 0.
 public final class RecoveryMetrics {
 
   private volatile List<RecoveryCheck> facts = List.of();

@@ -18,31 +18,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Assesses disaster recovery: whether the network would survive the loss of this machine or of an
- * admin's device. The doctor command, the admin page and the metrics all show these checks.
- */
+/// Assesses disaster recovery: whether the network would survive the loss of this machine or of an
+/// admin's device. The doctor command, the admin page and the metrics all show these checks.
 public final class RecoveryReadiness {
 
-  /**
-   * How long another node may be offline before it is reported; longer than a restart or an
-   * upgrade.
-   */
+  /// How long another node may be offline before it is reported; longer than a restart or an
+  /// upgrade.
   private static final long AWAY_MS = TimeUnit.MINUTES.toMillis(5);
 
-  /**
-   * How long a replica may be out of sync before it is reported. A busy one is in sync only in
-   * quiet moments.
-   */
+  /// How long a replica may be out of sync before it is reported. A busy one is in sync only in
+  /// quiet moments.
   private static final long BEHIND_MS = TimeUnit.DAYS.toMillis(1);
 
-  /** The age at which a backup is stale; weekly backups stay below it. */
+  /// The age at which a backup is stale; weekly backups stay below it.
   private static final long OLD_BACKUP_MS = TimeUnit.DAYS.toMillis(8);
 
   private static final long OLD_VERSION_MS = TimeUnit.DAYS.toMillis(183);
   private static final int NODES_NAMED = 5;
 
-  /** Another node, with the time at which it was last in sync with this one. */
+  /// Another node, with the time at which it was last in sync with this one.
   private record Replica(String name, long equalAt, Risk risk) {}
 
   private final NodeDescription node;
@@ -60,9 +54,7 @@ public final class RecoveryReadiness {
     this.replicas = roster == null ? List.of() : replicas(network);
   }
 
-  /**
-   * @param state null if the store does not respond; then no fact is known
-   */
+  /// @param state null if the store does not respond; then no fact is known
   public static List<RecoveryCheck> facts(
       NodeDescription node, @Nullable RecoveryState state, NetworkState network, long nowMs) {
     return state == null
@@ -124,7 +116,7 @@ public final class RecoveryReadiness {
     };
   }
 
-  /** The other nodes, the worst first. */
+  /// The other nodes, the worst first.
   private List<Replica> replicas(NetworkState network) {
     Address self = Signatures.addressOf(node.id());
     Set<String> connected =
@@ -215,18 +207,14 @@ public final class RecoveryReadiness {
     return backupMs != 0 && isWithin(backupMs, OLD_BACKUP_MS);
   }
 
-  /**
-   * Whether a time is recent. A far-future time is not: it comes from a wrong clock, and would
-   * never age.
-   */
+  /// Whether a time is recent. A far-future time is not: it comes from a wrong clock, and would
+  /// never age.
   private boolean isWithin(long timeMs, long ageMs) {
     return Math.abs(nowMs - timeMs) < ageMs;
   }
 
-  /**
-   * Rates the risk of data loss without an off-disk backup, when only another replica would survive
-   * a disk failure.
-   */
+  /// Rates the risk of data loss without an off-disk backup, when only another replica would
+  /// survive a disk failure.
   private Risk lossRisk() {
     boolean hasReplica = replicas.stream().anyMatch(replica -> replica.risk() == Risk.OK);
     return roster == null || hasReplica ? Risk.NOTE : Risk.WARNING;

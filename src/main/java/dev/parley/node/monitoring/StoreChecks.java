@@ -11,29 +11,27 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for problems of the store and of the HTTP server. */
+/// Looks for problems of the store and of the HTTP server.
 final class StoreChecks {
 
   private static final long SOON_MS = TimeUnit.DAYS.toMillis(30);
 
-  /** The backlog at which the writer is reported as busy: half of its queue. */
+  /// The backlog at which the writer is reported as busy: half of its queue.
   private static final int MANY_QUEUED = 8_192;
 
-  /**
-   * The number of rate-limited requests above which a problem is reported. A single client may hit
-   * its limit.
-   */
+  /// The number of rate-limited requests above which a problem is reported. A single client may hit
+  /// its limit.
   private static final int MANY_LIMITED = 100;
 
   private static final long STALLED_WRITE_MS = 5_000;
   private static final long SLOW_COMMIT_MICROS = TimeUnit.SECONDS.toMicros(1);
 
-  /** How long commits must be slow. A single one stays in the percentile for two minutes. */
+  /// How long commits must be slow. A single one stays in the percentile for two minutes.
   private static final long SLOW_COMMITS_MS = TimeUnit.MINUTES.toMillis(5);
 
   private static final long LATE_LOOP_MS = 100;
 
-  /** How long memory or cores must be short, since a burst of requests is normal. */
+  /// How long memory or cores must be short, since a burst of requests is normal.
   private static final long BUSY_MS = TimeUnit.MINUTES.toMillis(1);
 
   private StoreChecks() {}

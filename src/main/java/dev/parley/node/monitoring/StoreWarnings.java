@@ -6,10 +6,10 @@ import dev.parley.protocol.codec.JsonWriter;
 import java.util.List;
 import java.util.Set;
 
-/** Writes the warnings of a node as JSON. */
+/// Writes the warnings of a node as JSON.
 public final class StoreWarnings {
 
-  /** Warnings whose details name a peer, a group, a file, or a directory for backups. */
+  /// Warnings whose details name a peer, a group, a file, or a directory for backups.
   private static final Set<Warning.Code> PRIVATE =
       Set.of(
           Warning.Code.GROUP_FROZEN,
@@ -21,11 +21,9 @@ public final class StoreWarnings {
 
   private StoreWarnings() {}
 
-  /**
-   * Writes the store's and the network's warnings.
-   *
-   * @param withPeers whether to include the peers' identities
-   */
+  /// Writes the store's and the network's warnings.
+  ///
+  /// @param withPeers whether to include the peers' identities
   public static JsonWriter write(
       JsonWriter json, List<Warning> warnings, NetworkState state, boolean withPeers) {
     json.array();

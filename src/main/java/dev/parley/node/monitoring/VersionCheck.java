@@ -9,20 +9,18 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Detects version skew, from the versions that peers announce in libp2p's Identify. */
+/// Detects version skew, from the versions that peers announce in libp2p's Identify.
 final class VersionCheck {
 
   private static final String AGENT_PREFIX = "parley/";
 
-  /** The form of a release's version. It is strict, because a peer's text reaches the operator. */
+  /// The form of a release's version. It is strict, because a peer's text reaches the operator.
   private static final Pattern AGENT =
       Pattern.compile(AGENT_PREFIX + "(\\d{1,4}(\\.\\d{1,4}){2}(-[a-z]{1,8}\\.\\d{1,4})?)");
 
   private VersionCheck() {}
 
-  /**
-   * @param peers includes recently lost peers, since the skew may be what ended the connection
-   */
+  /// @param peers includes recently lost peers, since the skew may be what ended the connection
   static Optional<Finding> compare(String ownVersion, List<PeerView> peers) {
     return parse(AGENT_PREFIX + ownVersion)
         .flatMap(own -> describeSkew(own, peers))

@@ -1,4 +1,4 @@
-/** Observability: Prometheus metrics, liveness and readiness probes, and health checks. */
+/// Observability: Prometheus metrics, liveness and readiness probes, and health checks.
 @NullMarked
 package dev.parley.node.monitoring;
 

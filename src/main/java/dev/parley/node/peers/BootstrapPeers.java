@@ -28,10 +28,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Dials the bootstrap peers as long as the node runs, with exponential backoff. This heals a
- * network partition. A peer that is named by a URL alone is whoever answers there.
- */
+/// Dials the bootstrap peers as long as the node runs, with exponential backoff. This heals a
+/// network partition. A peer that is named by a URL alone is whoever answers there.
 final class BootstrapPeers implements PeerListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(BootstrapPeers.class);
@@ -39,61 +37,59 @@ final class BootstrapPeers implements PeerListener {
   private static final String TAG = "bootstrap";
   private static final long CHECK_MILLIS = 1_000;
 
-  /** The backoff while this node has too few peers. */
+  /// The backoff while this node has too few peers.
   private static final Backoff NEEDED = new Backoff(1_000, 15_000);
 
-  /** The backoff while this node has enough other peers. */
+  /// The backoff while this node has enough other peers.
   private static final Backoff OPTIONAL = new Backoff(1_000, 60_000);
 
-  /** The backoff while there are enough other peers and this one keeps closing its connections. */
+  /// The backoff while there are enough other peers and this one keeps closing its connections.
   private static final Backoff OVERLOADED = new Backoff(30_000, 1_800_000);
 
-  /** A peer that closes a connection sooner than this probably has too many connections. */
+  /// A peer that closes a connection sooner than this probably has too many connections.
   private static final long STABLE_MILLIS = 600_000;
 
-  /** A peer that closes a connection sooner than this, without identify, has refused it. */
+  /// A peer that closes a connection sooner than this, without identify, has refused it.
   private static final long REFUSAL_MILLIS = 5_000;
 
   private final Host host;
   private final ConnectionRules rules;
   private final Map<PeerId, Target> targets = new LinkedHashMap<>();
 
-  /** The peers that are named by a URL, as long as their peer id is not known. */
+  /// The peers that are named by a URL, as long as their peer id is not known.
   private final List<Target> unidentified = new ArrayList<>();
 
   private Loop.@Nullable Timer timer;
   private boolean closed;
 
-  /** A bootstrap peer and its last dials. */
+  /// A bootstrap peer and its last dials.
   private static final class Target {
 
     private final Redialer dialer;
     private final List<Multiaddr> addresses = new ArrayList<>(1);
 
-    /** Whether the peer is configured in the settings. */
+    /// Whether the peer is configured in the settings.
     private boolean fixed;
 
-    /** The peer's addresses that were configured without a peer id. */
+    /// The peer's addresses that were configured without a peer id.
     private final List<Multiaddr> learnedAt = new ArrayList<>(0);
 
     private long connectedAt;
 
-    /** The number of consecutive connections that were closed early. */
+    /// The number of consecutive connections that were closed early.
     private int closings;
 
-    /** Whether the peer responded to identify on the last connection. */
+    /// Whether the peer responded to identify on the last connection.
     private boolean identified;
 
-    /**
-     * Whether the peer closed the last connection right after the handshake, which indicates a
-     * rejection.
-     */
+    /// Whether the peer closed the last connection right after the handshake, which indicates a
+    /// rejection.
     private boolean refuses;
 
-    /** Why the last dial failed. */
+    /// Why the last dial failed.
     private @Nullable Throwable failure;
 
-    /** The peer id that answered the last dial instead of this one. */
+    /// The peer id that answered the last dial instead of this one.
     private @Nullable PeerId otherPeer;
 
     private Target(Host host) {
@@ -121,11 +117,9 @@ final class BootstrapPeers implements PeerListener {
     return peers;
   }
 
-  /**
-   * Adds a peer, or another address of one.
-   *
-   * @param fixed whether the settings name it
-   */
+  /// Adds a peer, or another address of one.
+  ///
+  /// @param fixed whether the settings name it
   void add(Multiaddr address, boolean fixed) {
     PeerId peer = address.peer();
     Target target = targets.get(peer);
@@ -148,25 +142,25 @@ final class BootstrapPeers implements PeerListener {
     host.loop().execute(this::dialDue);
   }
 
-  /** Stops dialling a peer. */
+  /// Stops dialling a peer.
   void remove(PeerId peer) {
     targets.remove(peer);
     host.unprotect(peer, TAG);
   }
 
-  /** Whether the settings name a peer. */
+  /// Whether the settings name a peer.
   boolean isFixed(PeerId peer) {
     return targets.containsKey(peer) && targets.get(peer).fixed;
   }
 
-  /** The peers whose id is known, with their addresses. */
+  /// The peers whose id is known, with their addresses.
   List<NetworkState.Bootstrap> states() {
     List<NetworkState.Bootstrap> states = new ArrayList<>();
     targets.forEach((peer, target) -> states.add(state(peer, target)));
     return states;
   }
 
-  /** Returns why the last dial failed, by the id or URL of each peer that is not connected. */
+  /// Returns why the last dial failed, by the id or URL of each peer that is not connected.
   Map<String, String> dialErrors() {
     Map<String, String> errors = new LinkedHashMap<>();
     targets.forEach((peer, target) -> {
@@ -195,15 +189,14 @@ final class BootstrapPeers implements PeerListener {
         connected || target.failure == null ? "" : failure(target));
   }
 
-  /**
-   * Whether the details of a failure may be shown. They are hidden for a DNS name that an operator
-   * added: the name may resolve to the node's own network, and the details would allow a port scan.
-   */
+  /// Whether the details of a failure may be shown. They are hidden for a DNS name that an operator
+  /// added: the name may resolve to the node's own network, and the details would allow a port
+  /// scan.
   private static boolean isDetailed(Target target) {
     return target.fixed || target.addresses.stream().noneMatch(BootstrapPeers::isName);
   }
 
-  /** Returns the kind of failure. */
+  /// Returns the kind of failure.
   private static String failure(Target target) {
     boolean detailed = isDetailed(target);
     Reason reason = target.failure instanceof Libp2pException known ? known.reason() : null;
@@ -224,12 +217,12 @@ final class BootstrapPeers implements PeerListener {
     return kind != AddressProtocol.IP4 && kind != AddressProtocol.IP6;
   }
 
-  /** Returns the unexpected peer id that a failed dial has reached. */
+  /// Returns the unexpected peer id that a failed dial has reached.
   static @Nullable PeerId answered(Throwable failure) {
     return failure instanceof Libp2pException known ? known.answered() : null;
   }
 
-  /** Bootstrap peers at whose address another peer id answered. */
+  /// Bootstrap peers at whose address another peer id answered.
   Map<PeerId, PeerId> replaced() {
     Map<PeerId, PeerId> found = new LinkedHashMap<>();
     targets.forEach((peer, target) -> {
@@ -240,12 +233,12 @@ final class BootstrapPeers implements PeerListener {
     return found;
   }
 
-  /** Whether any bootstrap peer rejects this node right after the handshake. */
+  /// Whether any bootstrap peer rejects this node right after the handshake.
   boolean anyRefuses() {
     return targets.values().stream().anyMatch(target -> target.refuses);
   }
 
-  /** Returns why the last dial to some bootstrap peer was denied. */
+  /// Returns why the last dial to some bootstrap peer was denied.
   @Nullable String denial() {
     return Stream.concat(targets.values().stream(), unidentified.stream())
         .filter(target ->
@@ -255,7 +248,7 @@ final class BootstrapPeers implements PeerListener {
         .orElse(null);
   }
 
-  /** Whether any bootstrap peer is missing from this node's allowlist. */
+  /// Whether any bootstrap peer is missing from this node's allowlist.
   boolean anyUnlisted() {
     return targets.keySet().stream().anyMatch(rules::isUnlisted);
   }
@@ -382,7 +375,7 @@ final class BootstrapPeers implements PeerListener {
     }
   }
 
-  /** Rediscovers the peer id behind a bootstrap URL, after another peer has responded there. */
+  /// Rediscovers the peer id behind a bootstrap URL, after another peer has responded there.
   private void learnAgain(PeerId peer, Target target) {
     for (Multiaddr address : target.learnedAt) {
       target.addresses.remove(address.withPeer(peer));

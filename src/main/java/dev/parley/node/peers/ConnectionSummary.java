@@ -7,16 +7,14 @@ import dev.parley.libp2p.peers.IpGroup;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/**
- * The connected peers of a host. Outbound ones are counted separately, because inbound ones are
- * cheap for an eclipse attacker.
- */
+/// The connected peers of a host. Outbound ones are counted separately, because inbound ones are
+/// cheap for an eclipse attacker.
 record ConnectionSummary(Set<PeerId> connected, Set<PeerId> dialled, Set<IpGroup> dialledGroups) {
 
-  /** The target number of connected peers: enough for the gossip mesh, and a few more for sync. */
+  /// The target number of connected peers: enough for the gossip mesh, and a few more for sync.
   static final int ENOUGH = 16;
 
-  /** The target number of outbound peers: enough for the gossip mesh. */
+  /// The target number of outbound peers: enough for the gossip mesh.
   static final int ENOUGH_DIALLED = 8;
 
   static ConnectionSummary of(Host host) {
@@ -37,7 +35,7 @@ record ConnectionSummary(Set<PeerId> connected, Set<PeerId> dialled, Set<IpGroup
     return connected.size() >= ENOUGH && dialled.size() >= ENOUGH_DIALLED;
   }
 
-  /** How many more peers to dial. */
+  /// How many more peers to dial.
   int missing() {
     return Math.max(ENOUGH - connected.size(), ENOUGH_DIALLED - dialled.size());
   }

@@ -23,23 +23,19 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds peers: the bootstrap peers of the settings, those of the last run, and those that other
- * peers know (Kademlia). Confined to the libp2p event loop.
- */
+/// Finds peers: the bootstrap peers of the settings, those of the last run, and those that other
+/// peers know (Kademlia). Confined to the libp2p event loop.
 final class Discovery implements PeerListener {
 
-  /**
-   * How many peers a node knows.
-   *
-   * @param known peers with a known address
-   * @param connected connected peers
-   * @param dialled connected peers that this node has dialled
-   * @param bootstrapPeers bootstrap peers in the settings
-   * @param bootstrapConnected connected bootstrap peers
-   * @param tableSize peers in the routing table of Kademlia
-   * @param mode the mode in Kademlia; null if it is off
-   */
+  /// How many peers a node knows.
+  ///
+  /// @param known peers with a known address
+  /// @param connected connected peers
+  /// @param dialled connected peers that this node has dialled
+  /// @param bootstrapPeers bootstrap peers in the settings
+  /// @param bootstrapConnected connected bootstrap peers
+  /// @param tableSize peers in the routing table of Kademlia
+  /// @param mode the mode in Kademlia; null if it is off
   record Stats(
       int known,
       int connected,
@@ -49,7 +45,7 @@ final class Discovery implements PeerListener {
       int tableSize,
       @Nullable KademliaMode mode) {}
 
-  /** The maximum time that a slow disk can delay the shutdown. */
+  /// The maximum time that a slow disk can delay the shutdown.
   private static final long MAX_WRITE_MILLIS = 5_000;
 
   private final Host host;
@@ -74,7 +70,7 @@ final class Discovery implements PeerListener {
     isolation = IsolationWarning.watch(host, bootstrap, IsolationWarning.DELAY_MILLIS);
   }
 
-  /** Starts the parts that need no disk. */
+  /// Starts the parts that need no disk.
   static Discovery start(Host host, NetworkOptions options) {
     Discovery discovery = new Discovery(host, options);
     if (discovery.kademlia != null) {
@@ -84,20 +80,16 @@ final class Discovery implements PeerListener {
     return discovery;
   }
 
-  /**
-   * Starts everything that the options enable.
-   *
-   * @param data the directory of the file with the known peers
-   */
+  /// Starts everything that the options enable.
+  ///
+  /// @param data the directory of the file with the known peers
   static Discovery start(Host host, NetworkOptions options, Path data, Vertx vertx) {
     return start(host, options, data, disk(vertx));
   }
 
-  /**
-   * Starts everything that the options enable, on any loop.
-   *
-   * @param disk runs blocking tasks in order on another thread
-   */
+  /// Starts everything that the options enable, on any loop.
+  ///
+  /// @param disk runs blocking tasks in order on another thread
   static Discovery start(Host host, NetworkOptions options, Path data, Executor disk) {
     Discovery discovery = start(host, options);
 
@@ -140,7 +132,7 @@ final class Discovery implements PeerListener {
         kademlia == null ? null : kademlia.mode());
   }
 
-  /** Whether a peer on another machine is connected that no operator has named. */
+  /// Whether a peer on another machine is connected that no operator has named.
   boolean hasUnnamedPeer() {
     return host.connections().stream()
         .anyMatch(connection ->
@@ -148,22 +140,22 @@ final class Discovery implements PeerListener {
                 && !bootstrap.contains(connection.remotePeer()));
   }
 
-  /** Sets a private node's check for whether dials to another roster node are failing. */
+  /// Sets a private node's check for whether dials to another roster node are failing.
   void watchRoster(BooleanSupplier missesNode) {
     isolation.watchRoster(missesNode);
   }
 
-  /** Problems that an operator must solve. */
+  /// Problems that an operator must solve.
   List<Warning> warnings() {
     return isolation.warnings();
   }
 
-  /** The peers that this node always dials. */
+  /// The peers that this node always dials.
   BootstrapPeers bootstrap() {
     return bootstrap;
   }
 
-  /** Stops; the future ends when the known peers are saved. The host should be closed next. */
+  /// Stops; the future ends when the known peers are saved. The host should be closed next.
   Future<Void> close() {
     if (closed == null) {
       closed = remembered == null ? Future.succeededFuture() : saved();

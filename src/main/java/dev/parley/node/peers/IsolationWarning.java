@@ -16,22 +16,18 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Warns when a node has lost its network: no bootstrap peer and no node of its private network can
- * be reached or accepts it, or peers connect and leave at once, because they expect another peer id
- * at its address.
- */
+/// Warns when a node has lost its network: no bootstrap peer and no node of its private network can
+/// be reached or accepts it, or peers connect and leave at once, because they expect another peer
+/// id at its address.
 final class IsolationWarning implements PeerListener {
 
-  /** How long the node must be isolated before it warns; longer than a peer's restart. */
+  /// How long the node must be isolated before it warns; longer than a peer's restart.
   static final long DELAY_MILLIS = 60_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(IsolationWarning.class);
 
-  /**
-   * How many peers must expect another peer id before the node warns. A single one may have
-   * disconnected by chance.
-   */
+  /// How many peers must expect another peer id before the node warns. A single one may have
+  /// disconnected by chance.
   private static final long MIN_VISITORS = 2;
 
   private final Host host;
@@ -42,7 +38,7 @@ final class IsolationWarning implements PeerListener {
   private long aloneSince;
   private boolean hadPeer;
 
-  /** The number of peers that had expected another peer id when the node lost its last peer. */
+  /// The number of peers that had expected another peer id when the node lost its last peer.
   private long visitorsBefore;
 
   private List<Warning> warnings = List.of();
@@ -61,7 +57,7 @@ final class IsolationWarning implements PeerListener {
     return isolation;
   }
 
-  /** Sets a private node's check for whether dials to another roster node are failing. */
+  /// Sets a private node's check for whether dials to another roster node are failing.
   void watchRoster(BooleanSupplier missesNode) {
     missesRosterNode = missesNode;
   }
@@ -94,10 +90,8 @@ final class IsolationWarning implements PeerListener {
     hadPeer = hasPeer;
   }
 
-  /**
-   * Whether a peer has accepted this node. A rejecting peer is also connected briefly, but never
-   * responds to identify.
-   */
+  /// Whether a peer has accepted this node. A rejecting peer is also connected briefly, but never
+  /// responds to identify.
   private boolean hasPeer() {
     long settled = host.loop().now() - delayMillis / 6;
     return host.connections().stream()
@@ -127,7 +121,7 @@ final class IsolationWarning implements PeerListener {
     report(found);
   }
 
-  /** Logs each new isolation warning once. */
+  /// Logs each new isolation warning once.
   private void report(List<Warning> found) {
     found.stream()
         .filter(warning -> !warnings.contains(warning))

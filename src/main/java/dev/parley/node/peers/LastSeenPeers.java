@@ -17,13 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Remembers when peers were last connected, and when they last had the same records. Confined to
- * the libp2p event loop.
- */
+/// Remembers when peers were last connected, and when they last had the same records. Confined to
+/// the libp2p event loop.
 final class LastSeenPeers implements PeerListener {
 
-  /** The maximum number of remembered peers; the least recently seen is evicted. */
+  /// The maximum number of remembered peers; the least recently seen is evicted.
   static final int MAX_PEERS = 1_024;
 
   private static final PeerBytes.Total NOTHING = new PeerBytes.Total(0, 0);
@@ -34,7 +32,7 @@ final class LastSeenPeers implements PeerListener {
 
   private final Map<PeerId, Long> equalAt = new BoundedMap<>(MAX_PEERS);
 
-  /** The connected peers that speak the sync protocol. */
+  /// The connected peers that speak the sync protocol.
   private final Set<PeerId> syncing = new HashSet<>();
 
   LastSeenPeers(Host host, RecordVerifier verifier) {
@@ -50,7 +48,7 @@ final class LastSeenPeers implements PeerListener {
     }
   }
 
-  /** Skips peers that exchange no records, such as a client that only queries Kademlia. */
+  /// Skips peers that exchange no records, such as a client that only queries Kademlia.
   @Override
   public void disconnected(PeerId peer) {
     if (syncing.remove(peer) || verifier.peerBytes().contains(peer.toString())) {
@@ -58,7 +56,7 @@ final class LastSeenPeers implements PeerListener {
     }
   }
 
-  /** Restores the last in-sync times that the previous run saved. */
+  /// Restores the last in-sync times that the previous run saved.
   void remember(Map<PeerId, Long> wereEqualAt) {
     equalAt.putAll(wereEqualAt);
     wereEqualAt.forEach(leftAt::putIfAbsent);

@@ -15,10 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The file in which a private node notes when each other node last had the same records, so that a
- * restart does not hide for how long one has been gone. Each line has a peer id and a time.
- */
+/// The file in which a private node notes when each other node last had the same records, so that a
+/// restart does not hide for how long one has been gone. Each line has a peer id and a time.
 final class LastSyncTimesFile {
 
   private static final Logger LOG = LoggerFactory.getLogger(LastSyncTimesFile.class);
@@ -32,10 +30,8 @@ final class LastSyncTimesFile {
     file = data.resolve("nodes-in-sync");
   }
 
-  /**
-   * Loads the peers' last in-sync times; empty if the file is missing or corrupt. Blocks on disk
-   * I/O.
-   */
+  /// Loads the peers' last in-sync times; empty if the file is missing or corrupt. Blocks on disk
+  /// I/O.
   Map<PeerId, Long> read() {
     try {
       return new String(SecretFile.read(file, MAX_FILE_BYTES), StandardCharsets.US_ASCII)
@@ -53,10 +49,8 @@ final class LastSyncTimesFile {
     }
   }
 
-  /**
-   * Saves the peers' last in-sync times. Blocks on disk I/O. A failure is only logged, so that a
-   * full disk does not stop the node.
-   */
+  /// Saves the peers' last in-sync times. Blocks on disk I/O. A failure is only logged, so that a
+  /// full disk does not stop the node.
   synchronized @Nullable Void write(List<NetworkState.Contact> contacts) {
     String text =
         contacts.stream()

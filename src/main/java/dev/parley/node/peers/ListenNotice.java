@@ -7,7 +7,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
-/** The line of the log that says, at the start, who can become a peer of a node. */
+/// The line of the log that says, at the start, who can become a peer of a node.
 record ListenNotice(Level level, String text) {
 
   private static final String HOW_TO_LISTEN =

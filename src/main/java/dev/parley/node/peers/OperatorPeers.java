@@ -17,12 +17,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The peers that operators have added or blocked. They are kept in a file, one per line.
- *
- * @param bootstrap peers that are always dialled, each with its {@code /p2p/…}
- * @param blocked peers that this node never talks to
- */
+/// The peers that operators have added or blocked. They are kept in a file, one per line.
+///
+/// @param bootstrap peers that are always dialled, each with its `/p2p/…`
+/// @param blocked peers that this node never talks to
 record OperatorPeers(List<Multiaddr> bootstrap, List<PeerId> blocked) {
 
   static final OperatorPeers NONE = new OperatorPeers(List.of(), List.of());
@@ -62,7 +60,7 @@ record OperatorPeers(List<Multiaddr> bootstrap, List<PeerId> blocked) {
     return Stream.concat(items.stream(), Stream.of(more)).distinct().toList();
   }
 
-  /** Reads the file, if there is one. Skips damaged lines. */
+  /// Reads the file, if there is one. Skips damaged lines.
   static OperatorPeers load(Path file) {
     if (!Files.exists(file)) {
       return NONE;
@@ -95,7 +93,7 @@ record OperatorPeers(List<Multiaddr> bootstrap, List<PeerId> blocked) {
     }
   }
 
-  /** Replaces the file atomically. */
+  /// Replaces the file atomically.
   void save(Path file) throws IOException {
     StringBuilder text = new StringBuilder();
     bootstrap.forEach(address -> text.append(BOOTSTRAP).append(address).append('\n'));

@@ -56,11 +56,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs the libp2p host and finds peers. Its children {@link GossipVerticle} and {@link
- * SyncVerticle} exchange records with them, and {@link TransferVerticle} files, on the event loop
- * of the host.
- */
+/// Runs the libp2p host and finds peers. Its children [GossipVerticle] and [SyncVerticle] exchange
+/// records with them, and [TransferVerticle] files, on the event loop of the host.
 public final class P2pVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(P2pVerticle.class);
@@ -84,20 +81,18 @@ public final class P2pVerticle extends VerticleBase {
 
   private volatile @Nullable PoolLink pool;
 
-  /** Only a private node has these peers and the roster watch. */
+  /// Only a private node has these peers and the roster watch.
   private @Nullable PrivatePeers privatePeers;
 
   @LateInit private RosterWatch roster;
   @LateInit private Discovery discovery;
   @LateInit private PeerCommands commands;
 
-  /** The addresses at which peers reach this node, with its peer id; read by other threads. */
+  /// The addresses at which peers reach this node, with its peer id; read by other threads.
   private volatile List<Multiaddr> reachable = List.of();
 
-  /**
-   * @param url where people reach the node, known once its HTTP server listens; the result is null
-   *     if this process cannot tell
-   */
+  /// @param url where people reach the node, known once its HTTP server listens; the result is null
+  ///   if this process cannot tell
   public P2pVerticle(
       NodeOptions options,
       PrivateKey key,
@@ -222,7 +217,7 @@ public final class P2pVerticle extends VerticleBase {
     return pool == null ? Pool.NONE : pool;
   }
 
-  /** Completes when the node has caught up enough to serve behind a load balancer. */
+  /// Completes when the node has caught up enough to serve behind a load balancer.
   public Future<Void> caughtUp() {
     Promise<Void> done = Promise.promise();
     host.loop()
@@ -324,10 +319,8 @@ public final class P2pVerticle extends VerticleBase {
     return errors;
   }
 
-  /**
-   * Returns the connectivity warnings. They are suppressed for a node removed from the roster,
-   * which the health checks already report.
-   */
+  /// Returns the connectivity warnings. They are suppressed for a node removed from the roster,
+  /// which the health checks already report.
   private List<Warning> warnings() {
     if (privatePeers != null && privatePeers.isRemoved()) {
       return List.of();
@@ -337,10 +330,8 @@ public final class P2pVerticle extends VerticleBase {
         .toList();
   }
 
-  /**
-   * Whether untrusted nodes can become peers, through the settings or through saved and
-   * operator-added peers.
-   */
+  /// Whether untrusted nodes can become peers, through the settings or through saved and
+  /// operator-added peers.
   private boolean isOpenToStrangers() {
     if (membership.isPrivate()) {
       return false;
@@ -358,7 +349,7 @@ public final class P2pVerticle extends VerticleBase {
     return reachable;
   }
 
-  /** Vert.x has already stopped the child verticles. */
+  /// Vert.x has already stopped the child verticles.
   @Override
   public Future<?> stop() {
     Future<Void> saved = saveEqualTimes();

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the peer commands of operators: add, remove, block. Confined to the libp2p event loop. */
+/// Runs the peer commands of operators: add, remove, block. Confined to the libp2p event loop.
 final class PeerCommands {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerCommands.class);
@@ -59,7 +59,7 @@ final class PeerCommands {
     return options.data().resolve("peers.operator");
   }
 
-  /** Merges the connection rules from the settings with the operators' changes. */
+  /// Merges the connection rules from the settings with the operators' changes.
   static ConnectionRules rules(NodeOptions options, OperatorPeers peers) {
     ConnectionRules rules = options.network().rules();
     return rules.withDeniedPeers(
@@ -131,10 +131,8 @@ final class PeerCommands {
     return save(peers.with(address), peer, () -> bootstrap.add(address, false));
   }
 
-  /**
-   * Reports a failed dial without details: a DNS name may resolve to the internal network, where
-   * they would allow a port scan (SSRF).
-   */
+  /// Reports a failed dial without details: a DNS name may resolve to the internal network, where
+  /// they would allow a port scan (SSRF).
   private <T> Future<T> notReached(Throwable failure) {
     if (host.peerId().equals(BootstrapPeers.answered(failure))) {
       return refused(Refused.INVALID, ITSELF);
@@ -145,10 +143,8 @@ final class PeerCommands {
         isNearby() ? FailureText.of(failure) : "no node was reached at this URL; the log says why");
   }
 
-  /**
-   * Whether an operator may add addresses of private networks. True if the API serves only this
-   * machine, or if the settings already connect the node to such a network.
-   */
+  /// Whether an operator may add addresses of private networks. True if the API serves only this
+  /// machine, or if the settings already connect the node to such a network.
   private boolean isNearby() {
     NetworkOptions network = options.network();
     return options.http().isLocal()
@@ -181,7 +177,7 @@ final class PeerCommands {
     return save(peers.withoutBlocked(peer), peer, () -> host.rules(rules(options, peers)));
   }
 
-  /** Saves a change before applying it, so that a confirmed change survives a restart. */
+  /// Saves a change before applying it, so that a confirmed change survives a restart.
   private Future<String> save(OperatorPeers next, PeerId peer, Runnable apply) {
     if (next.equals(peers)) {
       return Future.succeededFuture(peer.toString());

@@ -10,21 +10,19 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/**
- * Finds more peers by Kademlia until the node has enough. It dials peers of the routing table, and
- * searches for random ids to fill the table, with exponential backoff while that finds no new
- * peers.
- */
+/// Finds more peers by Kademlia until the node has enough. It dials peers of the routing table, and
+/// searches for random ids to fill the table, with exponential backoff while that finds no new
+/// peers.
 final class PeerFinder {
 
   private static final long CHECK_MILLIS = 5_000;
   private static final int MAX_DIALS = 4;
   private static final Backoff BACKOFF = new Backoff(10_000, 600_000);
 
-  /** How long the addresses of routing table peers are kept, long enough for several dials. */
+  /// How long the addresses of routing table peers are kept, long enough for several dials.
   private static final long LIFETIME_MILLIS = 600_000;
 
-  /** The length of a random lookup key: that of a peer id, as other nodes expect. */
+  /// The length of a random lookup key: that of a peer id, as other nodes expect.
   private static final int ID_LENGTH = 34;
 
   private final Host host;
@@ -73,7 +71,7 @@ final class PeerFinder {
     }
   }
 
-  /** The unconnected peers of the table; those from networks without a dialled peer come first. */
+  /// The unconnected peers of the table; those from networks without a dialled peer come first.
   private List<PeerAddresses> candidates(ConnectionSummary now) {
     List<PeerAddresses> candidates = new ArrayList<>();
     for (PeerAddresses peer : kademlia.peers()) {

@@ -17,9 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Combines what the host, gossip and sync know about the peers. Confined to the libp2p event loop.
- */
+/// Combines what the host, gossip and sync know about the peers. Confined to the libp2p event loop.
 public final class Peers {
 
   private final Host host;
@@ -45,7 +43,7 @@ public final class Peers {
     return sync;
   }
 
-  /** The addresses of this node, each with its peer id. */
+  /// The addresses of this node, each with its peer id.
   List<Multiaddr> reachable() {
     return host.addresses().stream().map(address -> address.withPeer(host.peerId())).toList();
   }

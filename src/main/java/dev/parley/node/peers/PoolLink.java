@@ -36,12 +36,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Finds the peers that know the pool's secret, and carries requests between them. A peer id is not
- * enough to trust a connection, because every backup has its node's key. So a proof is bound to one
- * connection and one direction, and requests use only such connections. Only the methods of {@link
- * Pool} may be called outside the loop.
- */
+/// Finds the peers that know the pool's secret, and carries requests between them. A peer id is not
+/// enough to trust a connection, because every backup has its node's key. So a proof is bound to
+/// one connection and one direction, and requests use only such connections. Only the methods of
+/// [Pool] may be called outside the loop.
 public final class PoolLink implements Pool, PeerListener {
 
   public static final String PROOF_PROTOCOL = "/parley/pool-proof/2.0.0";
@@ -65,18 +63,18 @@ public final class PoolLink implements Pool, PeerListener {
   private final Map<Topic, Service> services = new ConcurrentHashMap<>();
   private final MessageBudget budget = new MessageBudget(Long.MAX_VALUE);
 
-  /** The connections on which the peer has sent its proof, and whose requests are served. */
+  /// The connections on which the peer has sent its proof, and whose requests are served.
   private final Set<Connection> proven = new HashSet<>();
 
-  /** The connections on which the peer has responded with its proof, in that order. */
+  /// The connections on which the peer has responded with its proof, in that order.
   private final Map<Connection, Member> members = new LinkedHashMap<>();
 
-  /** The connections whose peer is being asked for its proof, or has another secret. */
+  /// The connections whose peer is being asked for its proof, or has another secret.
   private final Set<Connection> asked = new HashSet<>();
 
   private Loop.@Nullable Timer timer;
 
-  /** Registers the pool's protocols. Must be called before the host listens. */
+  /// Registers the pool's protocols. Must be called before the host listens.
   public PoolLink(Vertx vertx, Host host, PoolOptions options) {
     this.vertx = vertx;
     this.host = host;
@@ -86,7 +84,7 @@ public final class PoolLink implements Pool, PeerListener {
     host.addListener(this);
   }
 
-  /** Begins to look for the pool's nodes. All topics must be served by now. */
+  /// Begins to look for the pool's nodes. All topics must be served by now.
   public void start() {
     timer = host.loop().every(TICK_MILLIS, this::greetAll);
     greetAll();
@@ -99,7 +97,7 @@ public final class PoolLink implements Pool, PeerListener {
     host.removeListener(this);
   }
 
-  /** Returns the peer ids of the pool's connected nodes. */
+  /// Returns the peer ids of the pool's connected nodes.
   List<String> members() {
     return recipients().keySet().stream().map(PeerId::toString).toList();
   }
@@ -194,10 +192,8 @@ public final class PoolLink implements Pool, PeerListener {
         "proof " + role + " " + HexFormat.of().formatHex(connection.handshakeHash()));
   }
 
-  /**
-   * Chooses one proven connection to each pool node. It is the host's primary one if possible, so
-   * that a redundant one falls idle and is closed.
-   */
+  /// Chooses one proven connection to each pool node. It is the host's primary one if possible, so
+  /// that a redundant one falls idle and is closed.
   private Map<PeerId, Member> recipients() {
     Map<PeerId, Member> chosen = new HashMap<>();
     for (Member member : members.values()) {
@@ -209,7 +205,7 @@ public final class PoolLink implements Pool, PeerListener {
     return chosen;
   }
 
-  /** Serves a pool stream. The limits on stream count and message length bound its memory. */
+  /// Serves a pool stream. The limits on stream count and message length bound its memory.
   private void serve(Stream stream) {
     if (proven.contains(stream.connection())) {
       Requests.answer(stream, host.loop(), REQUESTS, budget, this::answer);
@@ -218,7 +214,7 @@ public final class PoolLink implements Pool, PeerListener {
     }
   }
 
-  /** A topic that this node does not serve, or does not know, gets an empty response. */
+  /// A topic that this node does not serve, or does not know, gets an empty response.
   private Future<Buffer> answer(Buffer bytes) {
     try {
       JsonObject request = bytes.toJsonObject();
@@ -257,10 +253,8 @@ public final class PoolLink implements Pool, PeerListener {
         .map(_ -> answers.stream().map(Future::result).filter(Objects::nonNull).toList());
   }
 
-  /**
-   * A proven connection to a pool node. After any failure it is dropped, and the node receives the
-   * full state when it rejoins.
-   */
+  /// A proven connection to a pool node. After any failure it is dropped, and the node receives the
+  /// full state when it rejoins.
   private final class Member {
 
     private final Connection connection;
@@ -271,7 +265,7 @@ public final class PoolLink implements Pool, PeerListener {
       this.connection = connection;
     }
 
-    /** Sends a request to this pool node. The result is null if it does not respond. */
+    /// Sends a request to this pool node. The result is null if it does not respond.
     Future<@Nullable JsonObject> ask(Buffer request) {
       Promise<JsonObject> answer = Promise.promise();
       waiting.add(new Waiting(request, answer));

@@ -10,11 +10,9 @@ import dev.parley.libp2p.peers.Reach;
 import dev.parley.node.config.NetworkOptions;
 import java.util.List;
 
-/**
- * Decides whether a node is a Kademlia server or client. A server must be reachable: its settings
- * name an address or a URL, its network is private, a peer has connected from outside, or the
- * machine has a public address.
- */
+/// Decides whether a node is a Kademlia server or client. A server must be reachable: its settings
+/// name an address or a URL, its network is private, a peer has connected from outside, or the
+/// machine has a public address.
 final class Reachability {
 
   private final Host host;
@@ -32,13 +30,13 @@ final class Reachability {
     host.connections().forEach(this::connected);
   }
 
-  /** Updates the node's reachability from a new connection. */
+  /// Updates the node's reachability from a new connection.
   void connected(Connection connection) {
     wasReached |= !connection.isInitiator() && isPublic(connection.remoteAddress());
     hasPublicAddress |= isOwnAndPublic(connection.localAddress());
   }
 
-  /** Whether a connection's local address is public, and one on which the node listens. */
+  /// Whether a connection's local address is public, and one on which the node listens.
   private boolean isOwnAndPublic(Multiaddr local) {
     return isPublic(local)
         && host.addresses().stream()
@@ -57,19 +55,15 @@ final class Reachability {
     return listens && serves ? KademliaMode.SERVER : KademliaMode.CLIENT;
   }
 
-  /**
-   * Whether the node has remote bootstrap peers but only loopback addresses, which they cannot
-   * dial.
-   */
+  /// Whether the node has remote bootstrap peers but only loopback addresses, which they cannot
+  /// dial.
   private boolean isOnLoopbackWithRemotePeers() {
     return !options.bootstrap().stream().allMatch(Reach::isLoopback)
         && host.addresses().stream().allMatch(Reach::isLoopback);
   }
 
-  /**
-   * Whether a bootstrap peer has a private IP address. Also true for the first node of a network,
-   * which has no bootstrap peers.
-   */
+  /// Whether a bootstrap peer has a private IP address. Also true for the first node of a network,
+  /// which has no bootstrap peers.
   private boolean isInPrivateNetwork() {
     List<Multiaddr> others =
         options.bootstrap().stream()

@@ -8,11 +8,9 @@ import dev.parley.libp2p.keys.PeerId;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * Logs the peers that {@code p2p.allow_peers} keeps out, so that an operator finds a node that is
- * missing there. Strangers cause these lines, so there is at most one a minute, and one an hour for
- * each peer.
- */
+/// Logs the peers that `p2p.allow_peers` keeps out, so that an operator finds a node that is
+/// missing there. Strangers cause these lines, so there is at most one a minute, and one an hour
+/// for each peer.
 final class RefusedPeersLog implements PeerListener {
 
   private static final long LINE_MILLIS = 60_000;

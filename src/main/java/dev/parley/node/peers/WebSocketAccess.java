@@ -13,24 +13,22 @@ import dev.parley.protocol.Access;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/** Which peers may connect through the HTTP port, by a WebSocket. */
+/// Which peers may connect through the HTTP port, by a WebSocket.
 enum WebSocketAccess {
-  /** No peers: WebSockets are disabled, or the process serves no HTTP. */
+  /// No peers: WebSockets are disabled, or the process serves no HTTP.
   OFF,
 
-  /**
-   * No peers. A peer can replicate more than a user can read, so an open node accepts strangers as
-   * peers on its HTTP port only if its operator opts in.
-   */
+  /// No peers. A peer can replicate more than a user can read, so an open node accepts strangers as
+  /// peers on its HTTP port only if its operator opts in.
   WITHHELD,
 
-  /** Programs on this machine, without a proxy: the same as a peer port on loopback. */
+  /// Programs on this machine, without a proxy: the same as a peer port on loopback.
   THIS_MACHINE,
 
-  /** Any peer that reaches the HTTP port, which listens only on loopback. */
+  /// Any peer that reaches the HTTP port, which listens only on loopback.
   LOOPBACK,
 
-  /** Any peer that reaches the HTTP port, which other machines can reach. */
+  /// Any peer that reaches the HTTP port, which other machines can reach.
   EXPOSED;
 
   static WebSocketAccess of(NodeOptions options, Access access) {
@@ -53,11 +51,9 @@ enum WebSocketAccess {
     return isExposed ? WITHHELD : THIS_MACHINE;
   }
 
-  /**
-   * Returns what a refused peer is told; null if the peer may connect.
-   *
-   * @param isDirect whether the peer is on this machine, and no proxy is in between
-   */
+  /// Returns what a refused peer is told; null if the peer may connect.
+  ///
+  /// @param isDirect whether the peer is on this machine, and no proxy is in between
   @Nullable String refusal(boolean isDirect) {
     if (this == OFF) {
       return "the node's operator has set p2p.websocket to \"off\"";
@@ -68,7 +64,7 @@ enum WebSocketAccess {
         : null;
   }
 
-  /** The address to announce; null if no peer is accepted, or the settings name no URL. */
+  /// The address to announce; null if no peer is accepted, or the settings name no URL.
   @Nullable Multiaddr address(NodeOptions options) {
     URI url = options.membership().url();
     HttpsOptions https = options.http().https();

@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Passes the peers that connect through the HTTP port to the libp2p host. Thread-safe. */
+/// Passes the peers that connect through the HTTP port to the libp2p host. Thread-safe.
 public record WebSocketPeers(Host host, WebSocketListener listener, WebSocketAccess access)
     implements PeerAcceptor {
 
@@ -32,7 +32,7 @@ public record WebSocketPeers(Host host, WebSocketListener listener, WebSocketAcc
     listener.accept(channel, remote, key);
   }
 
-  /** Closes the WebSocket peers gracefully. Call it before the HTTP server stops. */
+  /// Closes the WebSocket peers gracefully. Call it before the HTTP server stops.
   public Future<Void> close() {
     Promise<Void> closed = Promise.promise();
     host.loop()

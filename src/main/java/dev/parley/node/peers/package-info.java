@@ -1,4 +1,4 @@
-/** Runs the node's libp2p host: bootstrapping, peer discovery and connection management. */
+/// Runs the node's libp2p host: bootstrapping, peer discovery and connection management.
 @NullMarked
 package dev.parley.node.peers;
 

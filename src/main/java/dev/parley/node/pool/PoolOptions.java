@@ -7,21 +7,17 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Options of a node that serves the same users as others, with or without a load balancer.
- *
- * @param drain how long a stopping node still serves after it has told the balancer; zero without
- *     one
- * @param secret what all nodes of the pool know, and no other node
- */
+/// Options of a node that serves the same users as others, with or without a load balancer.
+///
+/// @param drain how long a stopping node still serves after it has told the balancer; zero without
+///   one
+/// @param secret what all nodes of the pool know, and no other node
 public record PoolOptions(Duration drain, @Nullable String secret) {
 
   public static final PoolOptions NONE = new PoolOptions(Duration.ZERO, null);
 
-  /**
-   * The minimum length of the pool secret. A peer can brute-force it offline from the proof that it
-   * receives.
-   */
+  /// The minimum length of the pool secret. A peer can brute-force it offline from the proof that
+  /// it receives.
   public static final int MIN_SECRET_CHARS = 32;
 
   public PoolOptions {
@@ -33,12 +29,12 @@ public record PoolOptions(Duration drain, @Nullable String secret) {
     }
   }
 
-  /** Whether the node may be behind a load balancer. */
+  /// Whether the node may be behind a load balancer.
   public boolean isOn() {
     return !drain.isZero() || secret != null;
   }
 
-  /** Derives 32 bytes from the secret, which must not be null. */
+  /// Derives 32 bytes from the secret, which must not be null.
   public byte[] derive(String purpose) {
     return Hmac.sha256(
         requireNonNull(secret).getBytes(StandardCharsets.UTF_8),

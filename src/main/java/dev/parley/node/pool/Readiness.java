@@ -8,22 +8,18 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Whether a load balancer should send requests to this node. A balancer with health checks learns
- * it from the probe. One without them learns it from refusals, and tries the next node.
- * Thread-safe.
- */
+/// Whether a load balancer should send requests to this node. A balancer with health checks learns
+/// it from the probe. One without them learns it from refusals, and tries the next node.
+/// Thread-safe.
 public final class Readiness {
 
-  /**
-   * The grace period at shutdown, in which peers fetch the last records and pieces from this node.
-   */
+  /// The grace period at shutdown, in which peers fetch the last records and pieces from this node.
   private static final long CLOSING_MS = 1_000;
 
   private enum State {
     CATCHING_UP,
     READY,
-    /** The readiness probe fails, but requests are still served. */
+    /// The readiness probe fails, but requests are still served.
     DRAINING,
     CLOSING
   }
@@ -50,10 +46,8 @@ public final class Readiness {
     state.compareAndSet(State.CATCHING_UP, State.READY);
   }
 
-  /**
-   * Why a request is rejected; null if it is not. Only requests that came through a proxy are
-   * rejected, so that the operator can still ask the node directly.
-   */
+  /// Why a request is rejected; null if it is not. Only requests that came through a proxy are
+  /// rejected, so that the operator can still ask the node directly.
   public @Nullable String refusal(HttpServerRequest request) {
     String reason =
         switch (requireNonNull(state.get())) {
@@ -64,10 +58,8 @@ public final class Readiness {
     return reason != null && request.headers().contains("x-forwarded-for") ? reason : null;
   }
 
-  /**
-   * Starts draining: the readiness probe fails from now on. The future completes when the node may
-   * close its port.
-   */
+  /// Starts draining: the readiness probe fails from now on. The future completes when the node may
+  /// close its port.
   public synchronized Future<Void> drain(Vertx vertx) {
     if (drained == null) {
       boolean drains = !options.drain().isZero();

@@ -10,10 +10,8 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs tasks in order, with limited concurrency. An item that is already waiting is not added
- * again. A task that fails or throws stops no other. Confined to one Vert.x context.
- */
+/// Runs tasks in order, with limited concurrency. An item that is already waiting is not added
+/// again. A task that fails or throws stops no other. Confined to one Vert.x context.
 final class LimitedQueue<T> {
 
   private static final Logger LOG = LoggerFactory.getLogger(LimitedQueue.class);
@@ -59,7 +57,7 @@ final class LimitedQueue<T> {
     starting = false;
   }
 
-  /** Logs a failure. A store that is overloaded or unavailable reports that itself. */
+  /// Logs a failure. A store that is overloaded or unavailable reports that itself.
   private void log(Throwable failure) {
     long now = System.nanoTime();
     if (!(failure instanceof ReplyException) && now - loggedAt >= LOG_INTERVAL_NANOS) {

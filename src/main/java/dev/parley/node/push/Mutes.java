@@ -11,13 +11,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 
-/**
- * The chats and people from which a user wants no notifications. An entry has the first eight bytes
- * of a chat id or an address, and the time at which it ends. Immutable.
- */
+/// The chats and people from which a user wants no notifications. An entry has the first eight
+/// bytes of a chat id or an address, and the time at which it ends. Immutable.
 final class Mutes {
 
-  /** The limit on muted chats, and separately on blocked users. */
+  /// The limit on muted chats, and separately on blocked users.
   static final int MAX = 500;
 
   static final Mutes NONE = new Mutes(new byte[0]);
@@ -30,7 +28,7 @@ final class Mutes {
     this.entries = ByteBuffer.wrap(entries);
   }
 
-  /** Reads the body of a request. */
+  /// Reads the body of a request.
   static Mutes fromJson(byte[] body) {
     ByteBuffer entries = ByteBuffer.allocate(2 * MAX * ENTRY_BYTES);
     try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
@@ -60,7 +58,7 @@ final class Mutes {
     entries.putLong(prefix(in.required(chat, "chat_id"))).putLong(untilMs);
   }
 
-  /** Reads what {@link #encode} wrote, or throws {@link IllegalArgumentException}. */
+  /// Reads what [#encode] wrote, or throws [IllegalArgumentException].
   static Mutes decode(String text) {
     return new Mutes(Base64.getDecoder().decode(text));
   }

@@ -10,13 +10,11 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Counts subscriptions by the network that they came from, to share a full node fairly: first among
- * providers, then among the sites of one provider. Not thread-safe.
- */
+/// Counts subscriptions by the network that they came from, to share a full node fairly: first
+/// among providers, then among the sites of one provider. Not thread-safe.
 final class NetworkShares {
 
-  /** A subscription's source network and sequence number. */
+  /// A subscription's source network and sequence number.
   record Place(ClientNetwork network, long number) {}
 
   private static final class Provider {
@@ -55,10 +53,8 @@ final class NetworkShares {
     }
   }
 
-  /**
-   * The subscription to evict for one from this network: the newest of the largest network. Null if
-   * that network would then have fewer than this one.
-   */
+  /// The subscription to evict for one from this network: the newest of the largest network. Null
+  /// if that network would then have fewer than this one.
   @Nullable Subscription toEvictFor(ClientNetwork network) {
     Provider largest =
         Collections.max(providers.values(), Comparator.comparingInt(one -> one.size));

@@ -9,16 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * A user's candidate notifications, the latest per chat and author, while the store decides whether
- * to push them.
- */
+/// A user's candidate notifications, the latest per chat and author, while the store decides
+/// whether to push them.
 final class PendingNotification {
 
-  /**
-   * The maximum number of notifications per batch. A flood from strangers can reach it, and then a
-   * new batch starts.
-   */
+  /// The maximum number of notifications per batch. A flood from strangers can reach it, and then a
+  /// new batch starts.
   private static final int MAX = 64;
 
   private record Key(Hash chat, Address author) {}
@@ -32,9 +28,7 @@ final class PendingNotification {
     this.user = user;
   }
 
-  /**
-   * @param hasWaited whether the grace period for reading the message in an open client has passed
-   */
+  /// @param hasWaited whether the grace period for reading the message in an open client has passed
   void add(Notification notification, boolean hasWaited) {
     latest.merge(
         new Key(notification.chat(), notification.author()),

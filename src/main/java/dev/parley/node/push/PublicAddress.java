@@ -2,7 +2,7 @@ package dev.parley.node.push;
 
 import java.net.InetAddress;
 
-/** Recognises public IP addresses (RFC 6890). */
+/// Recognises public IP addresses (RFC 6890).
 public final class PublicAddress {
 
   private PublicAddress() {}
@@ -35,7 +35,7 @@ public final class PublicAddress {
     };
   }
 
-  /** Global unicast, without the ranges that carry an IPv4 address or are for examples. */
+  /// Global unicast, without the ranges that carry an IPv4 address or are for examples.
   private static boolean isPublic6(int first, int second, byte[] ip) {
     boolean isSpecial = first == 0x20 && second == 0x01 && (ip[2] & 0xfe) == 0;
     boolean isExample = first == 0x20 && second == 0x01 && ip[2] == 0x0d && (ip[3] & 0xff) == 0xb8;

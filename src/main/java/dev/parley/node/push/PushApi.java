@@ -15,7 +15,7 @@ import dev.parley.protocol.codec.JsonWriter;
 import java.time.InstantSource;
 import java.util.Locale;
 
-/** Endpoints with which browsers ask for notifications by Web Push. */
+/// Endpoints with which browsers ask for notifications by Web Push.
 public final class PushApi {
 
   private final InstantSource clock;
@@ -133,10 +133,8 @@ public final class PushApi {
     answerShared(call, new JsonWriter(64).object().field("id", id).end());
   }
 
-  /**
-   * Responds after replicating the subscriptions to the pool, since the browser's next request may
-   * reach another node.
-   */
+  /// Responds after replicating the subscriptions to the pool, since the browser's next request may
+  /// reach another node.
   private void answerShared(AuthenticatedCall call, JsonWriter json) {
     call.then(shared.share(call.user()), _ -> call.answer(200, json));
   }

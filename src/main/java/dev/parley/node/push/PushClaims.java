@@ -14,24 +14,20 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides which node of a pool sends a push. Every node sees every message, and asks the others
- * before it sends. A node objects if it has sent that push, or is asking too and goes first. A dead
- * node cannot object, so no leader has to be replaced. Thread-safe.
- */
+/// Decides which node of a pool sends a push. Every node sees every message, and asks the others
+/// before it sends. A node objects if it has sent that push, or is asking too and goes first. A
+/// dead node cannot object, so no leader has to be replaced. Thread-safe.
 final class PushClaims {
 
-  /**
-   * The size of the deduplication cache. An evicted push may be sent again by a node that receives
-   * its message late.
-   */
+  /// The size of the deduplication cache. An evicted push may be sent again by a node that receives
+  /// its message late.
   private static final int MAX_REMEMBERED = 20_000;
 
   enum Verdict {
     SEND,
-    /** Another node of the pool sends the push. */
+    /// Another node of the pool sends the push.
     TAKEN,
-    /** The user has an event stream at another node, and may read the message there. */
+    /// The user has an event stream at another node, and may read the message there.
     ONLINE
   }
 
@@ -40,10 +36,8 @@ final class PushClaims {
     SENT
   }
 
-  /**
-   * The deduplication key of a push. Nodes may assign one message different HLC timestamps, so only
-   * an op is identified by its timestamp.
-   */
+  /// The deduplication key of a push. Nodes may assign one message different HLC timestamps, so
+  /// only an op is identified by its timestamp.
   private record Key(Address user, Hash chatOrMessage, long hlc) {
 
     static Key of(Address user, Notification notification) {
@@ -68,11 +62,9 @@ final class PushClaims {
     pool.serve(Pool.Topic.NOTIFICATION, this::answer, () -> {});
   }
 
-  /**
-   * Claims the right to send a push among the nodes of the pool.
-   *
-   * @param hasWaited whether the grace period for reading the message in an open client has passed
-   */
+  /// Claims the right to send a push among the nodes of the pool.
+  ///
+  /// @param hasWaited whether the grace period for reading the message in an open client has passed
   Future<Verdict> claim(Address user, Notification notification, boolean hasWaited) {
     Key key = Key.of(user, notification);
     Claim earlier = pool == Pool.NONE ? Claim.SENT : begin(key);
@@ -132,15 +124,13 @@ final class PushClaims {
         : new JsonObject();
   }
 
-  /** Whether the event predates this node's start, and so arrived by catching up. */
+  /// Whether the event predates this node's start, and so arrived by catching up.
   private boolean isLate(Notification notification) {
     return Hlc.physicalMs(notification.hlc()) < startedMs;
   }
 
-  /**
-   * Breaks a tie between claims: a node that was running at the time of the event wins, and
-   * otherwise the lower id.
-   */
+  /// Breaks a tie between claims: a node that was running at the time of the event wins, and
+  /// otherwise the lower id.
   private synchronized boolean objects(Key key, boolean isLate, JsonObject request) {
     boolean isOtherLate = request.getBoolean("late");
     if (isOtherLate && !isLate) {

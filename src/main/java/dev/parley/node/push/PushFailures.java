@@ -10,21 +10,21 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The push services whose last answer was a failure, for the operator. Thread-safe. */
+/// The push services whose last answer was a failure, for the operator. Thread-safe.
 public final class PushFailures {
 
   private static final Logger LOG = LoggerFactory.getLogger(PushFailures.class);
 
   private static final int MAX_SERVICES = 8;
 
-  /** A service that gets no further push could never clear its failure. */
+  /// A service that gets no further push could never clear its failure.
   private static final long KEPT_NANOS = TimeUnit.DAYS.toNanos(1);
 
   private record Failure(String text, int count, long atNanos) {}
 
   private final Map<String, Failure> byService = new BoundedMap<>(MAX_SERVICES);
 
-  /** Records the outcome of a push's last attempt. */
+  /// Records the outcome of a push's last attempt.
   synchronized void record(String host, PushOutcome outcome) {
     String service = PushServices.serviceOf(host);
     if (outcome.result() == Result.SENT) {

@@ -16,10 +16,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Follows the events of many users, and reads lost events again. See {@link EventQuery}. Confined
- * to one Vert.x context.
- */
+/// Follows the events of many users, and reads lost events again. See [EventQuery]. Confined to one
+/// Vert.x context.
 final class PushFeed {
 
   private static final int MAX_READS = 8;
@@ -43,12 +41,10 @@ final class PushFeed {
   private long lastNumber;
   private long session;
 
-  /** The sequence number of the last {@link LiveEvents} received. */
+  /// The sequence number of the last [LiveEvents] received.
   private long received;
 
-  /**
-   * The sequence number that {@link #received} must reach by the next check, or events were lost.
-   */
+  /// The sequence number that [#received] must reach by the next check, or events were lost.
   private long expected;
 
   PushFeed(EventsClient feed, BiConsumer<Address, Event> handler) {
@@ -60,7 +56,7 @@ final class PushFeed {
     return feed.listen(this::live);
   }
 
-  /** Replaces the set of users whose events are followed. */
+  /// Replaces the set of users whose events are followed.
   void follow(Set<Address> wanted) {
     for (Stream stream : List.copyOf(users.values())) {
       if (!wanted.contains(stream.user)) {
@@ -72,7 +68,7 @@ final class PushFeed {
     wanted.forEach(this::add);
   }
 
-  /** Starts following a user's events. */
+  /// Starts following a user's events.
   void add(Address user) {
     if (!users.containsKey(user)) {
       Stream stream = new Stream(user);
@@ -81,7 +77,7 @@ final class PushFeed {
     }
   }
 
-  /** Sends a keep-alive to the feed, and detects lost events. */
+  /// Sends a keep-alive to the feed, and detects lost events.
   void check() {
     failed.forEach(this::readFromCursor);
     failed.clear();
@@ -101,12 +97,12 @@ final class PushFeed {
     expected = answer.sent();
   }
 
-  /** Reads all live streams again. The other streams are already being read. */
+  /// Reads all live streams again. The other streams are already being read.
   private void readAll() {
     List.copyOf(numbers.values()).forEach(this::readFromCursor);
   }
 
-  /** Reads a stream again under a new number, so that live events still in transit are ignored. */
+  /// Reads a stream again under a new number, so that live events still in transit are ignored.
   private void readFromCursor(Stream stream) {
     if (users.get(stream.user) != stream) {
       return;
@@ -162,7 +158,7 @@ final class PushFeed {
     onWritten.run();
   }
 
-  /** Resumes all streams from their cursors if the event feed has started a new session. */
+  /// Resumes all streams from their cursors if the event feed has started a new session.
   private void checkSession(long current) {
     if (current != session) {
       session = current;

@@ -14,13 +14,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The file of the subscriptions, one in each line. A line that begins with "key" has the public
- * VAPID key of those that follow. The private keys are in the keyring, which backups leave out,
- * because it has the keys of the pool and of its other nodes. The keyring is written first, so a
- * crash leaves no new subscription without its key. Only their owner can read the files. Methods
- * block on disk I/O.
- */
+/// The file of the subscriptions, one in each line. A line that begins with "key" has the public
+/// VAPID key of those that follow. The private keys are in the keyring, which backups leave out,
+/// because it has the keys of the pool and of its other nodes. The keyring is written first, so a
+/// crash leaves no new subscription without its key. Only their owner can read the files. Methods
+/// block on disk I/O.
 final class PushFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(PushFiles.class);
@@ -34,11 +32,9 @@ final class PushFiles {
     keyring = directory.resolve("push-keyring");
   }
 
-  /**
-   * Loads the subscriptions whose private key is known.
-   *
-   * @param own the node's key outside a pool, which it knows even without the keyring
-   */
+  /// Loads the subscriptions whose private key is known.
+  ///
+  /// @param own the node's key outside a pool, which it knows even without the keyring
   void readInto(Subscriptions subscriptions, VapidKey own) throws IOException {
     Map<String, VapidKey> keys = readKeyring();
     keys.put(own.publicKey(), own);
@@ -84,7 +80,7 @@ final class PushFiles {
     }
   }
 
-  /** Replaces each file atomically. */
+  /// Replaces each file atomically.
   void write(List<Subscriptions.Entry> entries) throws IOException {
     List<String> lines = new ArrayList<>();
     VapidKey key = null;

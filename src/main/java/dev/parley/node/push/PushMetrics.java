@@ -9,17 +9,17 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Metrics of Web Push. */
+/// Metrics of Web Push.
 public final class PushMetrics {
 
   enum Result {
-    /** The push service accepted the notification. */
+    /// The push service accepted the notification.
     SENT,
-    /** The browser has no subscription any more. */
+    /// The browser has no subscription any more.
     GONE,
-    /** The push service rejected the notification. */
+    /// The push service rejected the notification.
     REFUSED,
-    /** The push service was not reached. */
+    /// The push service was not reached.
     UNREACHABLE
   }
 

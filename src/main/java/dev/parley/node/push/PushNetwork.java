@@ -6,20 +6,18 @@ import java.net.UnknownHostException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How push services are reached. Tests use their own implementation.
- *
- * @param resolver looks a name up; may block
- * @param allowed the addresses to which the node connects
- * @param port of all push services
- * @param trust the trusted certificates, null for Java's defaults
- */
+/// How push services are reached. Tests use their own implementation.
+///
+/// @param resolver looks a name up; may block
+/// @param allowed the addresses to which the node connects
+/// @param port of all push services
+/// @param trust the trusted certificates, null for Java's defaults
 public record PushNetwork(
     Resolver resolver, Predicate<InetAddress> allowed, int port, @Nullable TrustOptions trust) {
 
   static final int HTTPS = 443;
 
-  /** The production configuration, which connects only to public IP addresses. */
+  /// The production configuration, which connects only to public IP addresses.
   public static final PushNetwork PUBLIC =
       new PushNetwork(InetAddress::getAllByName, PublicAddress::test, HTTPS, null);
 
@@ -28,10 +26,8 @@ public record PushNetwork(
     InetAddress[] resolve(String host) throws UnknownHostException;
   }
 
-  /**
-   * The addresses of a host. All of them must be allowed: a real push service never resolves to the
-   * node's own network (SSRF protection). Blocks on the network.
-   */
+  /// The addresses of a host. All of them must be allowed: a real push service never resolves to
+  /// the node's own network (SSRF protection). Blocks on the network.
   InetAddress[] find(String host) throws UnknownHostException {
     InetAddress[] found = resolver.resolve(host);
     for (InetAddress address : found) {

@@ -29,42 +29,36 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Sends notifications without content to push services (RFC 8030). Confined to one Vert.x context.
- */
+/// Sends notifications without content to push services (RFC 8030). Confined to one Vert.x context.
 final class PushSender {
 
   private static final int MAX_SENDING = 16;
   private static final int CONNECT_MS = 5_000;
   private static final int TIMEOUT_MS = 10_000;
 
-  /** With the default backoff, the attempts of one push span about two minutes. */
+  /// With the default backoff, the attempts of one push span about two minutes.
   private static final int MAX_RETRIES = 6;
 
   private static final int MAX_REASON_BYTES = 120;
 
-  /** Apple asks for at most one new VAPID token an hour. A token is valid for twelve. */
+  /// Apple asks for at most one new VAPID token an hour. A token is valid for twelve.
   private static final long TOKEN_REUSE_MS = TimeUnit.HOURS.toMillis(6);
 
   private static final int MAX_TOKENS = 256;
 
-  /**
-   * iOS neither replaces a notification nor lets a worker close it before it is 30 seconds old:
-   * https://github.com/WebKit/WebKit/pull/65495
-   */
+  /// iOS neither replaces a notification nor lets a worker close it before it is 30 seconds old:
+  /// https://github.com/WebKit/WebKit/pull/65495
   private static final long APPLE_REPEAT_MS = 35_000;
 
-  /**
-   * The TTL of a push. A user who is offline for longer sees the new messages when opening the web
-   * client.
-   */
+  /// The TTL of a push. A user who is offline for longer sees the new messages when opening the web
+  /// client.
   private static final long KEPT_SECONDS = TimeUnit.DAYS.toSeconds(1);
 
   private record Audience(String host, VapidKey key) {}
 
   private record Token(String authorization, long madeAtMs) {}
 
-  /** A push that waits for a timer, after so many attempts. */
+  /// A push that waits for a timer, after so many attempts.
   private record Scheduled(long timer, int attempts) {}
 
   private final Vertx vertx;
@@ -75,18 +69,16 @@ final class PushSender {
   private final HttpClient client;
   private final LimitedQueue<Subscription> queue = new LimitedQueue<>(MAX_SENDING, this::attempt);
 
-  /** At most one entry for each subscription. It stays until the attempt starts. */
+  /// At most one entry for each subscription. It stays until the attempt starts.
   private final Map<Subscription, Scheduled> scheduled = new HashMap<>();
 
-  /** The workers use these tokens. */
+  /// The workers use these tokens.
   private final Map<Audience, Token> tokens =
       Collections.synchronizedMap(new BoundedMap<>(MAX_TOKENS));
 
   private boolean isStopped;
 
-  /**
-   * @param hasNews whether a user still has something unread, which a delayed push needs
-   */
+  /// @param hasNews whether a user still has something unread, which a delayed push needs
   PushSender(
       Vertx vertx,
       WebPush push,
@@ -107,13 +99,13 @@ final class PushSender {
     this.client = vertx.createHttpClient(options);
   }
 
-  /** Sends a push, and retries it after temporary failures. It replaces a push that is waiting. */
+  /// Sends a push, and retries it after temporary failures. It replaces a push that is waiting.
   void send(Subscription to) {
     unschedule(to);
     queue.add(to);
   }
 
-  /** Sends a push that only updates a notification on display. */
+  /// Sends a push that only updates a notification on display.
   void repeat(Subscription to) {
     if (PushServices.isApple(to.host())) {
       schedule(to, APPLE_REPEAT_MS, 0);
@@ -122,7 +114,7 @@ final class PushSender {
     }
   }
 
-  /** Sends a push at once and without a retry. The result never fails. */
+  /// Sends a push at once and without a retry. The result never fails.
   Future<PushOutcome> sendOnce(Subscription to) {
     return post(to).onSuccess(outcome -> push.failures().record(to.host(), outcome));
   }
@@ -133,7 +125,7 @@ final class PushSender {
     }
   }
 
-  /** Cancels the push that is waiting, if there is one. Returns the number of its attempts. */
+  /// Cancels the push that is waiting, if there is one. Returns the number of its attempts.
   private int unschedule(Subscription to) {
     Scheduled waiting = scheduled.remove(to);
     if (waiting == null) {
@@ -169,7 +161,7 @@ final class PushSender {
     return Math.max(askedMs, backoff.jittered(retries, ThreadLocalRandom.current()));
   }
 
-  /** Ends all sending. A retry's timer can fire after the workers were closed. */
+  /// Ends all sending. A retry's timer can fire after the workers were closed.
   void stop() {
     isStopped = true;
   }
@@ -195,14 +187,12 @@ final class PushSender {
         });
   }
 
-  /**
-   * Tries the first address, then the last: Java lists IPv4 first, and the host may be IPv6-only.
-   */
+  /// Tries the first address, then the last: Java lists IPv4 first, and the host may be IPv6-only.
   private Future<HttpClientRequest> connect(List<RequestOptions> requests) {
     return client.request(requests.getFirst()).recover(_ -> client.request(requests.getLast()));
   }
 
-  /** Creates a request for each checked address. Blocks on the DNS lookup. */
+  /// Creates a request for each checked address. Blocks on the DNS lookup.
   private List<RequestOptions> requests(Subscription to) throws Exception {
     PushNetwork network = push.options().network();
     InetAddress[] addresses = network.find(to.host());
@@ -250,7 +240,7 @@ final class PushSender {
         .onFailure(_ -> request.reset());
   }
 
-  /** Reads a response, of whose body only the start is kept. */
+  /// Reads a response, of whose body only the start is kept.
   private static Future<PushOutcome> outcomeOf(HttpClientResponse response) {
     Buffer start = Buffer.buffer();
     response.handler(chunk ->

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The allowlist of push services, so that nobody can make the node attack other hosts (SSRF). */
+/// The allowlist of push services, so that nobody can make the node attack other hosts (SSRF).
 final class PushServices {
 
   static final String FIELD = "endpoint";
@@ -16,25 +16,23 @@ final class PushServices {
 
   private static final Set<String> KNOWN = Set.of("fcm.googleapis.com");
 
-  /** Some builds of Chromium subscribe here. The host has other services on other paths. */
+  /// Some builds of Chromium subscribe here. The host has other services on other paths.
   private static final String CHROMIUM = "https://jmt17.google.com/fcm/send/";
 
   private static final String APPLE = ".push.apple.com";
 
-  /** All subdomains of these domains are allowed. */
+  /// All subdomains of these domains are allowed.
   private static final List<String> KNOWN_ZONES =
       List.of(APPLE, ".push.services.mozilla.com", ".notify.windows.com");
 
   private final List<String> named;
 
-  /**
-   * @param named additional hosts from the settings
-   */
+  /// @param named additional hosts from the settings
   PushServices(List<String> named) {
     this.named = named.stream().map(host -> host.toLowerCase(Locale.ROOT)).toList();
   }
 
-  /** Checks the URL that a browser got from its push service. */
+  /// Checks the URL that a browser got from its push service.
   URI check(String endpoint) {
     URI uri = parse(endpoint);
     if (!"https".equals(uri.getScheme()) || uri.getHost() == null || uri.getRawPath() == null) {
@@ -77,7 +75,7 @@ final class PushServices {
     return host.endsWith(APPLE);
   }
 
-  /** Names the service of a host. All hosts of a known domain are one service. */
+  /// Names the service of a host. All hosts of a known domain are one service.
   static String serviceOf(String host) {
     return KNOWN_ZONES.stream()
         .filter(host::endsWith)

@@ -41,11 +41,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Sends a push for each unread message in a conversation that its user has accepted, or that a
- * co-member has begun. Strangers and blocked people cause none, and muted chats only with a mention
- * hint. Join requests and approvals cause one too.
- */
+/// Sends a push for each unread message in a conversation that its user has accepted, or that a
+/// co-member has begun. Strangers and blocked people cause none, and muted chats only with a
+/// mention hint. Join requests and approvals cause one too.
 public final class PushVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(PushVerticle.class);
@@ -60,12 +58,10 @@ public final class PushVerticle extends VerticleBase {
 
   private static final int TEXT = 0;
 
-  /** The type of a call's heartbeats. A response can neither edit nor delete a text. */
+  /// The type of a call's heartbeats. A response can neither edit nor delete a text.
   private static final int RESPONSE = 19;
 
-  /**
-   * A notification that is delayed until {@code dueMs}, because it may be read or answered first.
-   */
+  /// A notification that is delayed until `dueMs`, because it may be read or answered first.
   private record Delayed(Address user, Notification notification, long dueMs) {}
 
   private final WebPush push;
@@ -92,9 +88,7 @@ public final class PushVerticle extends VerticleBase {
   private Future<Void> saving = Future.succeededFuture();
   private Future<?> sharing = Future.succeededFuture();
 
-  /**
-   * @param isThere whether a user has a stream of events open; thread-safe
-   */
+  /// @param isThere whether a user has a stream of events open; thread-safe
   public PushVerticle(
       WebPush push,
       SharedSubscriptions shared,
@@ -151,9 +145,7 @@ public final class PushVerticle extends VerticleBase {
     }
   }
 
-  /**
-   * Expires unused subscriptions, except at a private node, where the roster bounds their number.
-   */
+  /// Expires unused subscriptions, except at a private node, where the roster bounds their number.
   private Future<?> expire() {
     return isPrivate
         ? Future.succeededFuture()
@@ -222,7 +214,7 @@ public final class PushVerticle extends VerticleBase {
     }
   }
 
-  /** Whether a record is new enough for a push. Anti-entropy sync can deliver old ones. */
+  /// Whether a record is new enough for a push. Anti-entropy sync can deliver old ones.
   private boolean isRecent(long hlc) {
     return clock.millis() - Hlc.physicalMs(hlc) <= Hlc.DAY_MS;
   }
@@ -315,9 +307,7 @@ public final class PushVerticle extends VerticleBase {
     }
   }
 
-  /**
-   * Pushes to a user's browsers, unless everything was read or muted while the push was deferred.
-   */
+  /// Pushes to a user's browsers, unless everything was read or muted while the push was deferred.
   private void send(Address user, Consumer<Subscription> how) {
     if (hasNews(user)) {
       push.subscriptions().of(user).forEach(how);

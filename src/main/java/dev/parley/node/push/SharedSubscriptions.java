@@ -13,23 +13,19 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Replicates push subscriptions with their keys, and mutes, across a pool: per user, with last
- * write wins. Subscriptions from before the pool are merged instead. Thread-safe.
- */
+/// Replicates push subscriptions with their keys, and mutes, across a pool: per user, with last
+/// write wins. Subscriptions from before the pool are merged instead. Thread-safe.
 public final class SharedSubscriptions {
 
-  /** The size at which a batch is closed. One user's state is below 30 KB. */
+  /// The size at which a batch is closed. One user's state is below 30 KB.
   private static final int BATCH_CHARS = 64 * 1024;
 
   private final Subscriptions subscriptions;
   private final Pool pool;
   private final InstantSource clock;
 
-  /**
-   * The last-write-wins version of each user's subscriptions, kept after deletion too. It is not
-   * persisted, so state loaded from disk loses to that of a running node.
-   */
+  /// The last-write-wins version of each user's subscriptions, kept after deletion too. It is not
+  /// persisted, so state loaded from disk loses to that of a running node.
   private final Map<Address, Long> versions = new BoundedMap<>(2 * Subscriptions.MAX);
 
   public SharedSubscriptions(Subscriptions subscriptions, Pool pool, InstantSource clock) {
@@ -41,16 +37,14 @@ public final class SharedSubscriptions {
     }
   }
 
-  /**
-   * Replicates a user's changed subscriptions to the pool. Completes when the other nodes have
-   * them.
-   */
+  /// Replicates a user's changed subscriptions to the pool. Completes when the other nodes have
+  /// them.
   Future<?> share(Address user) {
     JsonObject state = take(user);
     return state == null ? Future.succeededFuture() : send(new JsonArray().add(state));
   }
 
-  /** Replicates all pending subscription changes to the pool, in sequential batches. */
+  /// Replicates all pending subscription changes to the pool, in sequential batches.
   Future<?> shareAll() {
     JsonArray batch = new JsonArray();
     int chars = 0;

@@ -20,22 +20,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All subscriptions of a node, within limits. When the node is full, the network with the most
- * loses one, so that a flood does not keep others out. Thread-safe; does no disk I/O.
- */
+/// All subscriptions of a node, within limits. When the node is full, the network with the most
+/// loses one, so that a flood does not keep others out. Thread-safe; does no disk I/O.
 public final class Subscriptions implements Subscribers {
 
   static final int PER_USER = 5;
   public static final int MAX = 10_000;
 
-  /** New subscriptions per IP address and day. The user limit is not enough: new users are free. */
+  /// New subscriptions per IP address and day. The user limit is not enough: new users are free.
   static final int PER_IP = 100;
 
-  /** Unless the node is private, a user's subscriptions expire after so long without a visit. */
+  /// Unless the node is private, a user's subscriptions expire after so long without a visit.
   static final long KEPT_MS = TimeUnit.DAYS.toMillis(30);
 
-  /** When all users together have this many mutes, only short lists can still grow. */
+  /// When all users together have this many mutes, only short lists can still grow.
   static final int MAX_MUTES = 250_000;
 
   static final int SHORT_LIST = 50;
@@ -46,7 +44,7 @@ public final class Subscriptions implements Subscribers {
       Comparator.<Browser>comparingLong(browser -> browser.renewedMs)
           .thenComparingLong(browser -> browser.place.number());
 
-  /** Thrown when a limit of subscriptions is reached. */
+  /// Thrown when a limit of subscriptions is reached.
   public static final class TooMany extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -56,21 +54,19 @@ public final class Subscriptions implements Subscribers {
     }
   }
 
-  /** A serialized subscription, and the key to which the browser has bound it. */
+  /// A serialized subscription, and the key to which the browser has bound it.
   record Entry(String line, VapidKey key) {
 
-    /** Whether this is an entry of a subscription, which must be of the same user. */
+    /// Whether this is an entry of a subscription, which must be of the same user.
     boolean isOf(Subscription subscription) {
       return (line + " ").contains(" " + subscription.endpoint() + " ");
     }
   }
 
-  /**
-   * A user's subscription state, as replicated within a pool.
-   *
-   * @param isEdited whether this node has modified it, rather than only recorded a visit or been
-   *     asked for it
-   */
+  /// A user's subscription state, as replicated within a pool.
+  ///
+  /// @param isEdited whether this node has modified it, rather than only recorded a visit or been
+  ///   asked for it
   record Copy(List<Entry> entries, long seenMs, boolean isEdited) {}
 
   private static final class Browser {
@@ -78,10 +74,8 @@ public final class Subscriptions implements Subscribers {
     final NetworkShares.Place place;
     VapidKey key;
 
-    /**
-     * When this browser was last renewed. A visit of the user renews the most recently renewed
-     * browser.
-     */
+    /// When this browser was last renewed. A visit of the user renews the most recently renewed
+    /// browser.
     long renewedMs;
 
     Browser(Subscription subscription, NetworkShares.Place place, VapidKey key) {
@@ -107,7 +101,7 @@ public final class Subscriptions implements Subscribers {
   private final Map<Object, Integer> newOfIps = new BoundedMap<>(MAX_IPS);
   private final NetworkShares shares = new NetworkShares();
 
-  /** The users that {@link SharedSubscriptions} has yet to send, and whether each was edited. */
+  /// The users that [SharedSubscriptions] has yet to send, and whether each was edited.
   private final Map<Address, Boolean> unshared = new BoundedMap<>(2 * MAX);
 
   private Consumer<Address> newUserHandler = _ -> {};
@@ -116,9 +110,7 @@ public final class Subscriptions implements Subscribers {
   private int allMutes;
   private boolean changed;
 
-  /**
-   * @param key the key for new subscriptions; null if this node sends no notifications
-   */
+  /// @param key the key for new subscriptions; null if this node sends no notifications
   Subscriptions(PushServices services, @Nullable VapidKey key) {
     this.services = services;
     this.key = key;
@@ -128,30 +120,28 @@ public final class Subscriptions implements Subscribers {
     return key != null;
   }
 
-  /** Returns the key for new subscriptions. */
+  /// Returns the key for new subscriptions.
   VapidKey key() {
     return requireNonNull(key);
   }
 
-  /** Returns the key with which a subscription's pushes must be signed. */
+  /// Returns the key with which a subscription's pushes must be signed.
   synchronized VapidKey keyOf(Subscription subscription) {
     Owner owner = owners.get(subscription.user());
     Browser browser = owner == null ? null : owner.browsers.get(subscription.id());
     return browser == null ? key() : browser.key;
   }
 
-  /** The handler is called for a user's first subscription, under the lock. It must not block. */
+  /// The handler is called for a user's first subscription, under the lock. It must not block.
   synchronized void onNewUser(Consumer<Address> handler) {
     newUserHandler = handler;
   }
 
-  /**
-   * Adds a browser, or renews it. Above {@link #PER_USER}, it replaces the user's least recently
-   * renewed one. Throws {@link MalformedException} or {@link TooMany}.
-   *
-   * @param ip the key of the client's IP address
-   * @param network the networks of that address
-   */
+  /// Adds a browser, or renews it. Above [#PER_USER], it replaces the user's least recently renewed
+  /// one. Throws [MalformedException] or [TooMany].
+  ///
+  /// @param ip the key of the client's IP address
+  /// @param network the networks of that address
   public synchronized Subscription add(
       Address user, String endpoint, Object ip, ClientNetwork network, long nowMs) {
     Subscription added = new Subscription(user, services.check(endpoint));
@@ -197,7 +187,7 @@ public final class Subscriptions implements Subscribers {
     remove(evicted.user(), evicted.id());
   }
 
-  /** Stores a subscription. A renewed one keeps its rank in the eviction order. */
+  /// Stores a subscription. A renewed one keeps its rank in the eviction order.
   private void put(Subscription added, VapidKey boundTo, ClientNetwork network, long renewedMs) {
     if (!owners.containsKey(added.user())) {
       newUserHandler.accept(added.user());
@@ -220,7 +210,7 @@ public final class Subscriptions implements Subscribers {
         : owner.browsers.values().stream().map(browser -> browser.subscription).toList();
   }
 
-  /** Removes a subscription of a user; false if there is none with this id. */
+  /// Removes a subscription of a user; false if there is none with this id.
   public synchronized boolean remove(Address user, String id) {
     boolean isRemoved = removeHere(user, id);
     if (isRemoved) {
@@ -245,16 +235,14 @@ public final class Subscriptions implements Subscribers {
     return true;
   }
 
-  /**
-   * Removes a user's subscriptions at this node only, since each node of a pool decides whom it
-   * serves.
-   */
+  /// Removes a user's subscriptions at this node only, since each node of a pool decides whom it
+  /// serves.
   @Override
   public synchronized void removeAll(Address user) {
     of(user).forEach(subscription -> removeHere(user, subscription.id()));
   }
 
-  /** Records a visit of the user. Only the first visit of a day is saved and shared. */
+  /// Records a visit of the user. Only the first visit of a day is saved and shared.
   public synchronized void seen(Address user, long nowMs) {
     Owner owner = owners.get(user);
     if (owner == null) {
@@ -268,7 +256,7 @@ public final class Subscriptions implements Subscribers {
     newest.renewedMs = Math.max(newest.renewedMs, nowMs);
   }
 
-  /** Replaces a user's mutes; false if the user has no subscription. Throws {@link TooMany}. */
+  /// Replaces a user's mutes; false if the user has no subscription. Throws [TooMany].
   synchronized boolean mute(Address user, Mutes mutes) {
     Owner owner = owners.get(user);
     if (owner == null) {
@@ -299,13 +287,13 @@ public final class Subscriptions implements Subscribers {
     return owner == null ? Mutes.NONE : owner.mutes;
   }
 
-  /** Returns a user's recent notifications, which are retained only for subscribed users. */
+  /// Returns a user's recent notifications, which are retained only for subscribed users.
   synchronized RecentNotifications recentNotifications(Address user) {
     Owner owner = owners.get(user);
     return owner == null ? new RecentNotifications() : owner.recentNotifications;
   }
 
-  /** Returns the recent notifications that a user has not muted since. */
+  /// Returns the recent notifications that a user has not muted since.
   synchronized List<Notification> news(Address user, long nowMs) {
     Mutes mutes = mutes(user);
     return recentNotifications(user).list().stream()
@@ -330,7 +318,7 @@ public final class Subscriptions implements Subscribers {
     return size;
   }
 
-  /** The entries to save, the oldest subscription first; null if nothing has changed. */
+  /// The entries to save, the oldest subscription first; null if nothing has changed.
   synchronized @Nullable List<Entry> changes() {
     if (!changed) {
       return null;
@@ -344,7 +332,7 @@ public final class Subscriptions implements Subscribers {
         .toList();
   }
 
-  /** Serializes a subscription. A user's first line also carries the user's mutes. */
+  /// Serializes a subscription. A user's first line also carries the user's mutes.
   private Entry entry(Browser browser, boolean isFirst) {
     Address user = browser.subscription.user();
     ClientNetwork network = browser.place.network();
@@ -382,22 +370,20 @@ public final class Subscriptions implements Subscribers {
     return List.copyOf(unshared.keySet());
   }
 
-  /** Returns a user's state for replication, and clears its dirty flag; null if it is not dirty. */
+  /// Returns a user's state for replication, and clears its dirty flag; null if it is not dirty.
   synchronized @Nullable Copy takeUnshared(Address user) {
     Boolean isEdited = unshared.remove(user);
     return isEdited == null ? null : new Copy(entries(user), seenMs(user), isEdited);
   }
 
-  /** The time of the user's last visit; 0 without a subscription. */
+  /// The time of the user's last visit; 0 without a subscription.
   synchronized long seenMs(Address user) {
     Owner owner = owners.get(user);
     return owner == null ? 0 : owner.newest().renewedMs;
   }
 
-  /**
-   * Replaces a user's subscriptions with another node's, unless a local change is still
-   * unreplicated.
-   */
+  /// Replaces a user's subscriptions with another node's, unless a local change is still
+  /// unreplicated.
   synchronized void replace(Address user, List<Entry> entries) {
     if (unshared.getOrDefault(user, false)) {
       return;
@@ -413,7 +399,7 @@ public final class Subscriptions implements Subscribers {
     entries.stream().limit(PER_USER).forEach(this::read);
   }
 
-  /** Adds those of a user's entries that were made outside this pool, as their key shows. */
+  /// Adds those of a user's entries that were made outside this pool, as their key shows.
   synchronized void merge(Address user, List<Entry> entries) {
     for (Entry entry : entries) {
       boolean isKnown = of(user).stream().anyMatch(entry::isOf);
@@ -433,12 +419,12 @@ public final class Subscriptions implements Subscribers {
     markEdited(user);
   }
 
-  /** Marks the state as unsaved again, after a failed write. */
+  /// Marks the state as unsaved again, after a failed write.
   synchronized void keepChanges() {
     changed = true;
   }
 
-  /** Loads an entry, unless the settings no longer allow its host. */
+  /// Loads an entry, unless the settings no longer allow its host.
   synchronized void read(Entry entry) {
     String[] parts = entry.line().split(" ", 6);
     try {
@@ -457,7 +443,7 @@ public final class Subscriptions implements Subscribers {
     }
   }
 
-  /** Loads the mutes of an entry's line, if its user has any subscription. */
+  /// Loads the mutes of an entry's line, if its user has any subscription.
   synchronized void readMutes(String line) {
     String[] parts = line.split(" ", 6);
     try {

@@ -11,10 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Passes a user's request for a test push from any event loop to the {@link PushSender}.
- * Thread-safe.
- */
+/// Passes a user's request for a test push from any event loop to the [PushSender]. Thread-safe.
 public final class TestPushes {
 
   private static final int INTERVAL_SECONDS = 10;
@@ -22,7 +19,7 @@ public final class TestPushes {
 
   private record Target(Context context, PushSender sender) {}
 
-  /** A token is one second, so a test costs as many as its interval has. */
+  /// A token is one second, so a test costs as many as its interval has.
   private final TokenBuckets<Address> limit =
       new TokenBuckets<>(1, BURST * INTERVAL_SECONDS, Subscriptions.MAX);
 
@@ -32,7 +29,7 @@ public final class TestPushes {
     target = new Target(context, sender);
   }
 
-  /** Sends a push once. The result completes on the caller's context. */
+  /// Sends a push once. The result completes on the caller's context.
   synchronized Future<PushOutcome> send(Subscription to) {
     if (target == null) {
       throw HttpError.because(ErrorCode.UNAVAILABLE, "this node is starting");

@@ -26,20 +26,18 @@ import org.bouncycastle.asn1.x9.X9ECParameters;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The key with which a node identifies itself to push services (VAPID, RFC 8292). Browsers bind
- * their subscriptions to it, so it must last as long as they do.
- */
+/// The key with which a node identifies itself to push services (VAPID, RFC 8292). Browsers bind
+/// their subscriptions to it, so it must last as long as they do.
 public final class VapidKey {
 
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
   private static final String CURVE = "secp256r1";
   private static final int MAX_FILE_BYTES = 4_096;
 
-  /** The length of the uncompressed point that ends the DER encoding of a public P-256 key. */
+  /// The length of the uncompressed point that ends the DER encoding of a public P-256 key.
   private static final int POINT_BYTES = 65;
 
-  /** The lifetime of a VAPID token. RFC 8292 allows at most 24 hours. */
+  /// The lifetime of a VAPID token. RFC 8292 allows at most 24 hours.
   private static final long VALID_SECONDS = TimeUnit.HOURS.toSeconds(12);
 
   private final PrivateKey secret;
@@ -50,7 +48,7 @@ public final class VapidKey {
     this.publicKey = publicKey;
   }
 
-  /** Loads the VAPID key, or generates and saves one. Blocks on disk I/O. */
+  /// Loads the VAPID key, or generates and saves one. Blocks on disk I/O.
   static VapidKey loadOrCreate(Path file) throws IOException {
     try {
       if (!Files.exists(file)) {
@@ -62,7 +60,7 @@ public final class VapidKey {
     }
   }
 
-  /** Reads a key file or what {@link #encode} wrote, or throws {@link IllegalArgumentException}. */
+  /// Reads a key file or what [#encode] wrote, or throws [IllegalArgumentException].
   static VapidKey decode(String text) {
     String[] parts = text.split("\\s");
     if (parts.length != 2 || Base64.getUrlDecoder().decode(parts[1]).length != POINT_BYTES) {
@@ -76,12 +74,12 @@ public final class VapidKey {
     }
   }
 
-  /** Serializes the private and the public key as one line. */
+  /// Serializes the private and the public key as one line.
   String encode() {
     return BASE64.encodeToString(secret.getEncoded()) + " " + publicKey;
   }
 
-  /** Derives a VAPID key from a 32-byte seed, so that several nodes can share it. */
+  /// Derives a VAPID key from a 32-byte seed, so that several nodes can share it.
   static VapidKey of(byte[] seed) {
     X9ECParameters curve = CustomNamedCurves.getByName(CURVE);
     BigInteger scalar =
@@ -99,7 +97,7 @@ public final class VapidKey {
     }
   }
 
-  /** Generates a key pair as two lines: the private key, then the public key. */
+  /// Generates a key pair as two lines: the private key, then the public key.
   private static String generate() throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(new ECGenParameterSpec(CURVE));
@@ -111,9 +109,7 @@ public final class VapidKey {
         + BASE64.encodeToString(point);
   }
 
-  /**
-   * Returns the public key in the format that browsers expect: an uncompressed point in base64url.
-   */
+  /// Returns the public key in the format that browsers expect: an uncompressed point in base64url.
   public String publicKey() {
     return publicKey;
   }
@@ -128,7 +124,7 @@ public final class VapidKey {
     return publicKey.hashCode();
   }
 
-  /** The Authorization header for a push service. */
+  /// The Authorization header for a push service.
   String authorize(String host, String subject, long nowMs) throws GeneralSecurityException {
     JsonWriter header = new JsonWriter(32).object().field("typ", "JWT").field("alg", "ES256").end();
     JsonWriter claims = new JsonWriter(128).object().field("aud", "https://" + host);

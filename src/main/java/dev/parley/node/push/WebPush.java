@@ -8,15 +8,14 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The state shared by the API and {@link PushVerticle}. */
+/// The state shared by the API and [PushVerticle].
 public record WebPush(
     PushOptions options, Subscriptions subscriptions, PushFailures failures, TestPushes tests) {
 
   private static final Logger LOG = LoggerFactory.getLogger(WebPush.class);
 
-  /**
-   * Reads key and subscriptions. Blocks on disk I/O. If that fails, the node runs without Web Push.
-   */
+  /// Reads key and subscriptions. Blocks on disk I/O. If that fails, the node runs without Web
+  /// Push.
   public static WebPush load(PushOptions options, PoolOptions pool) {
     PushServices services = new PushServices(options.hosts());
     if (options.directory() != null) {

@@ -11,10 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * A verticle whose start, stop and event-bus handlers run on the event loop of the libp2p host.
- * Connections and streams are confined to that loop, so the protocols need no locks.
- */
+/// A verticle whose start, stop and event-bus handlers run on the event loop of the libp2p host.
+/// Connections and streams are confined to that loop, so the protocols need no locks.
 public abstract class HostVerticle extends VerticleBase {
 
   private final Loop loop;
@@ -24,13 +22,13 @@ public abstract class HostVerticle extends VerticleBase {
     this.loop = loop;
   }
 
-  /** Starts the protocol, and registers its consumers with {@link #consume}. */
+  /// Starts the protocol, and registers its consumers with [#consume].
   protected abstract Future<?> startOnLoop();
 
-  /** Stops the protocol. Its consumers are already unregistered. */
+  /// Stops the protocol. Its consumers are already unregistered.
   protected abstract Future<?> stopOnLoop();
 
-  /** Consumes an address until the verticle stops. */
+  /// Consumes an address until the verticle stops.
   protected final <T> Future<Void> consume(String address, Handler<Message<T>> handler) {
     MessageConsumer<T> consumer = vertx.eventBus().consumer(address, handler);
     consumers.add(consumer);

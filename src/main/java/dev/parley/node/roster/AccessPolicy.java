@@ -9,19 +9,15 @@ import dev.parley.protocol.Access;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Derives a node's access mode from how its settings expose it to other machines.
- *
- * @param reason a description of the first setting that makes it reachable
- * @param bootstrap a bootstrap address on another machine
- */
+/// Derives a node's access mode from how its settings expose it to other machines.
+///
+/// @param reason a description of the first setting that makes it reachable
+/// @param bootstrap a bootstrap address on another machine
 public record AccessPolicy(@Nullable String reason, @Nullable Multiaddr bootstrap) {
 
-  /**
-   * Decides a node's access mode.
-   *
-   * @param remembered the mode saved in its data directory
-   */
+  /// Decides a node's access mode.
+  ///
+  /// @param remembered the mode saved in its data directory
   Access decide(MembershipOptions options, Access remembered) {
     Access wanted = options.access();
     if (options.join() != null && wanted != null && wanted != Access.PRIVATE) {
@@ -60,7 +56,7 @@ public record AccessPolicy(@Nullable String reason, @Nullable Multiaddr bootstra
     return wanted == Access.PRIVATE || reason != null ? Access.PRIVATE : Access.LOCAL;
   }
 
-  /** Throws if a process without the store must not serve a node with this access. */
+  /// Throws if a process without the store must not serve a node with this access.
   void requireFit(MembershipOptions options, Access node) {
     String found = "the process with the role store runs a node that is " + node;
     if (node == Access.LOCAL && (reason != null || bootstrap != null)) {

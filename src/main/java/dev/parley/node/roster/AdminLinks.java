@@ -27,20 +27,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Appoints those who join by a link of the root key for admins, and offers the first such link
- * until the network has an admin. The address of that link is saved before the link exists, and
- * forgotten after the admin is appointed, so a start can finish what a crash interrupted. Confined
- * to one Vert.x context.
- */
+/// Appoints those who join by a link of the root key for admins, and offers the first such link
+/// until the network has an admin. The address of that link is saved before the link exists, and
+/// forgotten after the admin is appointed, so a start can finish what a crash interrupted. Confined
+/// to one Vert.x context.
 final class AdminLinks {
 
   private static final Logger LOG = LoggerFactory.getLogger(AdminLinks.class);
 
-  /**
-   * The file that holds the first admin's invite link until it is used, for an operator who has
-   * missed it in the log.
-   */
+  /// The file that holds the first admin's invite link until it is used, for an operator who has
+  /// missed it in the log.
   private static final String FILE = "first-link";
 
   private final LocalNode node;
@@ -59,15 +55,13 @@ final class AdminLinks {
     this.file = file;
   }
 
-  /** Returns the invite link for the network's first admin, while one is needed. Thread-safe. */
+  /// Returns the invite link for the network's first admin, while one is needed. Thread-safe.
   @Nullable JoinLink first() {
     return link;
   }
 
-  /**
-   * Replaces the previous run's invite link for the first admin, unless the network now has an
-   * admin.
-   */
+  /// Replaces the previous run's invite link for the first admin, unless the network now has an
+  /// admin.
   Future<Void> renewFirst(URI url) {
     return queue.submit(() -> file.awaitsAdmin() ? renew(url) : Future.succeededFuture());
   }
@@ -89,10 +83,8 @@ final class AdminLinks {
         });
   }
 
-  /**
-   * Appoints the users who have joined by an admin link, at any node. Does nothing without the root
-   * key.
-   */
+  /// Appoints the users who have joined by an admin link, at any node. Does nothing without the
+  /// root key.
   Future<Void> check() {
     if (!isCheckWaiting) {
       isCheckWaiting = true;
@@ -151,7 +143,7 @@ final class AdminLinks {
         .onSuccess(_ -> LOG.info("{} has joined by a link for admins, and is one now", newcomer));
   }
 
-  /** Retires the first admin's invite link once the network has an admin. */
+  /// Retires the first admin's invite link once the network has an admin.
   private Future<Void> endFirst(OpWriter root) {
     if (!file.awaitsAdmin()) {
       return Future.succeededFuture();
@@ -173,10 +165,8 @@ final class AdminLinks {
         });
   }
 
-  /**
-   * Updates the file with the first admin's invite link. A failure is only logged, since the node
-   * also prints the link.
-   */
+  /// Updates the file with the first admin's invite link. A failure is only logged, since the node
+  /// also prints the link.
   private static void writeOrDelete(Path path, @Nullable JoinLink current) {
     try {
       if (current == null) {

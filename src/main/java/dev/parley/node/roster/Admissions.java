@@ -19,10 +19,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Changes the roster for an embedding application, with the root key. Changes are serialized, so
- * that two calls for one user create one op. Confined to one Vert.x context.
- */
+/// Changes the roster for an embedding application, with the root key. Changes are serialized, so
+/// that two calls for one user create one op. Confined to one Vert.x context.
 final class Admissions {
 
   private final LocalNode node;
@@ -70,9 +68,7 @@ final class Admissions {
         });
   }
 
-  /**
-   * @param url the node's public URL
-   */
+  /// @param url the node's public URL
   Future<JoinLink> inviteNode(URI url) {
     return asRoot(
         "invite a node",

@@ -15,11 +15,9 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Signs an op with the root key after an admin has left or stepped down. Until a senior admin does
- * that, the former admin could still sign authorized ops, with the help of a node. Confined to one
- * Vert.x context.
- */
+/// Signs an op with the root key after an admin has left or stepped down. Until a senior admin does
+/// that, the former admin could still sign authorized ops, with the help of a node. Confined to one
+/// Vert.x context.
 final class DepartedAdmins {
   private static final Logger LOG = LoggerFactory.getLogger(DepartedAdmins.class);
 
@@ -27,9 +25,7 @@ final class DepartedAdmins {
   private final Hash network;
   private final ReaderClient reader;
 
-  /**
-   * The adds that the last op should have terminated. If it did not, another op would not either.
-   */
+  /// The adds that the last op should have terminated. If it did not, another op would not either.
   private List<Hash> confirmed = List.of();
 
   private boolean isRunning;
@@ -41,7 +37,7 @@ final class DepartedAdmins {
     reader = new ReaderClient(node.vertx(), node.addresses(), 1);
   }
 
-  /** Terminates the authority of departed admins. Does nothing without the root key. */
+  /// Terminates the authority of departed admins. Does nothing without the root key.
   void check() {
     runsAgain = isRunning;
     if (isRunning) {
@@ -71,10 +67,8 @@ final class DepartedAdmins {
                     .onSuccess(_ -> confirmed = adds));
   }
 
-  /**
-   * Renews a poster (an invite link with approval) whose author is no longer an admin, since a
-   * printed link must keep working while no admin is online.
-   */
+  /// Renews a poster (an invite link with approval) whose author is no longer an admin, since a
+  /// printed link must keep working while no admin is online.
   private Future<Void> renewPoster(OpWriter root) {
     return reader
         .rosterOps(new RosterQuery.AddOfEndedApprovalLink())
@@ -82,10 +76,8 @@ final class DepartedAdmins {
         .onFailure(e -> LOG.warn("cannot renew the link with approval: {}", e.getMessage()));
   }
 
-  /**
-   * Re-issues an invitation with the root key. Only the date, from which the link's key derives, is
-   * copied, since the root key would vouch for any other term.
-   */
+  /// Re-issues an invitation with the root key. Only the date, from which the link's key derives,
+  /// is copied, since the root key would vouch for any other term.
   private Future<Void> addAgain(OpWriter root, Hash add) {
     return reader
         .record(Domain.MEMBERS, add)

@@ -11,11 +11,9 @@ import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.time.Duration;
 
-/**
- * Revokes the root key's links that have not been live for an hour. The revocation is an admin's op
- * that names the joins, so a node that was off accepts them even from a node that it does not know
- * yet. Confined to one Vert.x context.
- */
+/// Revokes the root key's links that have not been live for an hour. The revocation is an admin's
+/// op that names the joins, so a node that was off accepts them even from a node that it does not
+/// know yet. Confined to one Vert.x context.
 final class EndedLinks {
 
   static final Duration INTERVAL = Duration.ofMinutes(5);
@@ -36,7 +34,7 @@ final class EndedLinks {
     peers = new P2pClient(node.vertx(), node.addresses(), System::nanoTime);
   }
 
-  /** Revokes the ended invite links. Does nothing without the root key. */
+  /// Revokes the ended invite links. Does nothing without the root key.
   Future<Void> revoke() {
     return OpWriter.ofRoot(node, network)
         .compose(root -> root == null ? Future.succeededFuture() : revokeIfInSync(root));
@@ -53,10 +51,8 @@ final class EndedLinks {
                 : Future.succeededFuture());
   }
 
-  /**
-   * Whether the node is in sync enough to revoke an invite link. A lagging or partitioned node may
-   * be missing joins, which its revocation would invalidate.
-   */
+  /// Whether the node is in sync enough to revoke an invite link. A lagging or partitioned node may
+  /// be missing joins, which its revocation would invalidate.
   private static boolean isInSync(RosterSummary roster, NetworkState state) {
     return !state.catchingUp() && (roster.nodes().size() <= 1 || !state.peers().isEmpty());
   }
@@ -71,10 +67,8 @@ final class EndedLinks {
     return link.ended() != 0 && link.ended() + GRACE_MS <= nowMs;
   }
 
-  /**
-   * Revokes a link unless it has too many joins. They may be a flood through a hostile node, which
-   * an admin should review first.
-   */
+  /// Revokes a link unless it has too many joins. They may be a flood through a hostile node, which
+  /// an admin should review first.
   private Future<Void> revokeWithinBudget(OpWriter root, Invitation link) {
     return root.revoke(link.address(), joins -> budget.spend(joins, node.clock().millis()))
         .recover(failure ->

@@ -25,25 +25,21 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Maintains the listed groups that this node has created: mirrors the network's admins, and removes
- * banned users and former members of the network. The tasks derive from the store's state, so an
- * interrupted pass loses nothing. Confined to one Vert.x context.
- */
+/// Maintains the listed groups that this node has created: mirrors the network's admins, and
+/// removes banned users and former members of the network. The tasks derive from the store's state,
+/// so an interrupted pass loses nothing. Confined to one Vert.x context.
 final class ListedGroupMaintenance {
 
   private static final Logger LOG = LoggerFactory.getLogger(ListedGroupMaintenance.class);
 
-  /** The debounce delay: changes within it share one maintenance pass. */
+  /// The debounce delay: changes within it share one maintenance pass.
   private static final long DELAY_MS = 100;
 
   private static final long RETRY_MS = 5_000;
   private static final long STATE_TIMEOUT_MS = 5_000;
 
-  /**
-   * The maximum number of queued changed groups. Beyond it, a pass checks all groups that this node
-   * maintains.
-   */
+  /// The maximum number of queued changed groups. Beyond it, a pass checks all groups that this
+  /// node maintains.
   private static final int MAX_CHANGED = 1_000;
 
   private final LocalNode node;
@@ -69,7 +65,7 @@ final class ListedGroupMaintenance {
     alarm = Alarm.of(node.vertx(), this::run);
   }
 
-  /** The first pass waits, so that the node has met its peers and knows if it is catching up. */
+  /// The first pass waits, so that the node has met its peers and knows if it is catching up.
   Future<Void> start() {
     alarm.within(RETRY_MS);
     return node.vertx()
@@ -162,10 +158,8 @@ final class ListedGroupMaintenance {
     };
   }
 
-  /**
-   * Rate-limits removals of strangers. A removal makes the join that it references permanent, so a
-   * flood is left to an admin's undo.
-   */
+  /// Rate-limits removals of strangers. A removal makes the join that it references permanent, so a
+  /// flood is left to an admin's undo.
   private boolean mayRemoveStranger() {
     try {
       strangers.spend(1, node.clock().millis());

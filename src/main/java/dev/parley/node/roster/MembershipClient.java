@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Talks to the {@link MembershipVerticle}, which in a cluster may be in another process. */
+/// Talks to the [MembershipVerticle], which in a cluster may be in another process.
 public final class MembershipClient {
 
   private static final Logger LOG = LoggerFactory.getLogger(MembershipClient.class);
@@ -32,10 +32,8 @@ public final class MembershipClient {
     return node.addresses().prefix() + "joins";
   }
 
-  /**
-   * Waits for the access mode from the cluster's store process. Fails if this process's settings
-   * conflict with it.
-   */
+  /// Waits for the access mode from the cluster's store process. Fails if this process's settings
+  /// conflict with it.
   public Future<NodeMembership> await(MembershipOptions options, AccessPolicy exposure) {
     return ask()
         .recover(_ -> {
@@ -48,7 +46,7 @@ public final class MembershipClient {
         });
   }
 
-  /** Completes when the store has restarted with another access or network. */
+  /// Completes when the store has restarted with another access or network.
   public Future<NodeMembership> changed(NodeMembership known) {
     return askUntil(
         now -> now.access() != known.access() || !Objects.equals(now.network(), known.network()));
@@ -77,7 +75,7 @@ public final class MembershipClient {
         .map(answer -> NodeMembership.fromJson(answer.body()));
   }
 
-  /** Reports a join. Completes once a user who was invited as an admin has been appointed. */
+  /// Reports a join. Completes once a user who was invited as an admin has been appointed.
   public Future<Void> joined() {
     return node.vertx()
         .eventBus()

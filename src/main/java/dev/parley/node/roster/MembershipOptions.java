@@ -5,16 +5,14 @@ import dev.parley.protocol.Access;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the operator says about a node's place in a network.
- *
- * @param access who may use the node; null to let the node decide
- * @param join the link by which the node joins a private network
- * @param url where people reach the node; null for the address of its listener
- * @param nodeName the node's name in the list of nodes; may be empty
- * @param networkName the name of the network, if this node founds one
- * @param firstGroup the title of the group for everyone that it then creates; empty for none
- */
+/// What the operator says about a node's place in a network.
+///
+/// @param access who may use the node; null to let the node decide
+/// @param join the link by which the node joins a private network
+/// @param url where people reach the node; null for the address of its listener
+/// @param nodeName the node's name in the list of nodes; may be empty
+/// @param networkName the name of the network, if this node founds one
+/// @param firstGroup the title of the group for everyone that it then creates; empty for none
 public record MembershipOptions(
     @Nullable Access access,
     @Nullable JoinLink join,

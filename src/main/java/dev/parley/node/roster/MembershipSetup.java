@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Determines the node's access mode before the store opens, and saves it in the data directory. */
+/// Determines the node's access mode before the store opens, and saves it in the data directory.
 public final class MembershipSetup {
 
   private static final Logger LOG = LoggerFactory.getLogger(MembershipSetup.class);
@@ -37,11 +37,9 @@ public final class MembershipSetup {
     this.store = store;
   }
 
-  /**
-   * Creates or joins a private network if necessary.
-   *
-   * @param key the node's own key
-   */
+  /// Creates or joins a private network if necessary.
+  ///
+  /// @param key the node's own key
   public Future<NetworkFile> run(AccessPolicy exposure, SigningKey key) {
     return node.vertx()
         .executeBlocking(() -> decide(exposure, key))
@@ -133,10 +131,8 @@ public final class MembershipSetup {
         e);
   }
 
-  /**
-   * Whether the database has records. Fails if a running node has it open, since its directory must
-   * not be changed then.
-   */
+  /// Whether the database has records. Fails if a running node has it open, since its directory
+  /// must not be changed then.
   private boolean hasRecords() {
     if (!Repair.isPossible(store.directory())) {
       return false;
@@ -146,10 +142,8 @@ public final class MembershipSetup {
     }
   }
 
-  /**
-   * Fails if the database belongs to another network than the one in {@code network.json}.
-   * Otherwise losing that file would open a private node, or create a new network.
-   */
+  /// Fails if the database belongs to another network than the one in `network.json`. Otherwise
+  /// losing that file would open a private node, or create a new network.
   private void requireSameNetwork(@Nullable Hash network) {
     Path file = NetworkFile.in(node.data());
     Path root = RootKeyFile.in(node.data());
@@ -182,7 +176,7 @@ public final class MembershipSetup {
     }
   }
 
-  /** Notes the network id beside the files of the open database. Blocks on disk I/O. */
+  /// Notes the network id beside the files of the open database. Blocks on disk I/O.
   public void markDatabase(NodeMembership membership) {
     try {
       if (membership.isPrivate() && !Files.exists(mark())) {

@@ -22,10 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs beside the store. It tells the node's other processes who may use the node, and does what
- * needs the root key or the node's own. {@link MembershipClient} talks to it.
- */
+/// Runs beside the store. It tells the node's other processes who may use the node, and does what
+/// needs the root key or the node's own. [MembershipClient] talks to it.
 public final class MembershipVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(MembershipVerticle.class);
@@ -73,7 +71,7 @@ public final class MembershipVerticle extends VerticleBase {
     appointAdmins();
   }
 
-  /** Appoints invited admins. Never fails; the next roster change retries. */
+  /// Appoints invited admins. Never fails; the next roster change retries.
   private Future<Void> appointAdmins() {
     return adminLinks
         .check()
@@ -93,10 +91,8 @@ public final class MembershipVerticle extends VerticleBase {
             .completion());
   }
 
-  /**
-   * Stores the network's initial ops. A failure is only logged, since a node with a full disk must
-   * still start.
-   */
+  /// Stores the network's initial ops. A failure is only logged, since a node with a full disk must
+  /// still start.
   private Future<?> storeFounding() {
     List<MemberOp> ops = file.founding();
     WriterClient writer = new WriterClient(vertx, node.addresses(), Source.REPLICA, ops.size());
@@ -124,10 +120,8 @@ public final class MembershipVerticle extends VerticleBase {
                 .onComplete(_ -> revokeLater(links)));
   }
 
-  /**
-   * Sets the URL of invite links, and creates a new one for the first admin, unless the network has
-   * an admin. Never fails.
-   */
+  /// Sets the URL of invite links, and creates a new one for the first admin, unless the network
+  /// has an admin. Never fails.
   public Future<Void> setPublicUrl(URI url) {
     publicUrl = url;
     return onContext(() -> adminLinks.renewFirst(url))
@@ -135,17 +129,17 @@ public final class MembershipVerticle extends VerticleBase {
         .otherwiseEmpty();
   }
 
-  /** Makes a user a member of the private network. Thread-safe. */
+  /// Makes a user a member of the private network. Thread-safe.
   public Future<Void> admit(Address user) {
     return onContext(() -> admissions.admit(user));
   }
 
-  /** Removes a user from the private network. Thread-safe. */
+  /// Removes a user from the private network. Thread-safe.
   public Future<Void> remove(Address user) {
     return onContext(() -> admissions.remove(user));
   }
 
-  /** Creates an invite link for one node. Thread-safe. */
+  /// Creates an invite link for one node. Thread-safe.
   public Future<JoinLink> inviteNode() {
     return onContext(() -> admissions.inviteNode(publicUrl));
   }
@@ -154,10 +148,8 @@ public final class MembershipVerticle extends VerticleBase {
     return Future.future(done -> context.runOnContext(_ -> work.get().onComplete(done)));
   }
 
-  /**
-   * Returns the first admin's invite link; null if the network has an admin, or this node did not
-   * create it.
-   */
+  /// Returns the first admin's invite link; null if the network has an admin, or this node did not
+  /// create it.
   public @Nullable JoinLink firstLink() {
     return adminLinks.first();
   }

@@ -23,25 +23,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Signs the first ops of a network: its roster with this node, and a group for everyone. */
+/// Signs the first ops of a network: its roster with this node, and a group for everyone.
 public final class NetworkBootstrap {
 
-  /** A fixed nonce. Each key creates only one chat with it, so the chat id is still unique. */
+  /// A fixed nonce. Each key creates only one chat with it, so the chat id is still unique.
   private static final Bytes NONCE = Bytes.of(new byte[Limits.NONCE_BYTES]);
 
   private NetworkBootstrap() {}
 
-  /** The id of the network that this key has founded. */
+  /// The id of the network that this key has founded.
   public static Hash networkOf(Address root) {
     return Ids.groupChat(root, ChatKind.NETWORK, NONCE);
   }
 
-  /**
-   * The file of a new network. Its ops are timestamped already, so each start can store the same
-   * ones again: after a crash, and after the database was lost.
-   *
-   * @param key the node's signing key
-   */
+  /// The file of a new network. Its ops are timestamped already, so each start can store the same
+  /// ones again: after a crash, and after the database was lost.
+  ///
+  /// @param key the node's signing key
   static NetworkFile of(
       SigningKey root, SigningKey key, NodeId node, MembershipOptions options, long nowMs) {
     RequestSigner author = new RequestSigner(root, SigningString.PLAIN, node);

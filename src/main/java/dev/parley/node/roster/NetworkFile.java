@@ -20,23 +20,21 @@ import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The file {@code network.json}: what a data directory remembers about who may use its node. A
- * local node has none. Methods block on disk I/O.
- *
- * @param founding the first ops of the roster and of the first group; empty unless this node is the
- *     founder
- * @param firstLink the address of the newest first link
- * @param stage how far founding or joining has come
- */
+/// The file `network.json`: what a data directory remembers about who may use its node. A local
+/// node has none. Methods block on disk I/O.
+///
+/// @param founding the first ops of the roster and of the first group; empty unless this node is
+///   the founder
+/// @param firstLink the address of the newest first link
+/// @param stage how far founding or joining has come
 public record NetworkFile(
     NodeMembership membership, List<MemberOp> founding, @Nullable Address firstLink, Stage stage) {
 
-  /** The progress of creating or joining a network, from which a restart resumes. */
+  /// The progress of creating or joining a network, from which a restart resumes.
   enum Stage {
-    /** The node has asked to join, and has not seen the response. */
+    /// The node has asked to join, and has not seen the response.
     JOINING,
-    /** The network has had no admin yet. */
+    /// The network has had no admin yet.
     AWAITING_ADMIN,
     DONE
   }
@@ -52,17 +50,15 @@ public record NetworkFile(
     return data.resolve(NAME);
   }
 
-  /** The id of the private network that a data directory belongs to. */
+  /// The id of the private network that a data directory belongs to.
   public static @Nullable Hash networkOf(Path data) {
     return read(data).membership().network();
   }
 
-  /**
-   * Makes a data directory without this file part of a private network, whose records the caller
-   * brings.
-   *
-   * @return false if the file exists
-   */
+  /// Makes a data directory without this file part of a private network, whose records the caller
+  /// brings.
+  ///
+  /// @return false if the file exists
   public static boolean createIfMissing(Path data, Hash network) {
     if (Files.exists(in(data))) {
       return false;
@@ -71,10 +67,8 @@ public record NetworkFile(
     return true;
   }
 
-  /**
-   * Reads the file. Fails closed if it is corrupt, since a default could open a private node to
-   * everybody.
-   */
+  /// Reads the file. Fails closed if it is corrupt, since a default could open a private node to
+  /// everybody.
   static NetworkFile read(Path data) {
     Path file = in(data);
     try {
@@ -136,7 +130,7 @@ public record NetworkFile(
     return stage == Stage.DONE ? json : json.put("stage", stage.name());
   }
 
-  /** Whether the node has founded a network that has had no admin yet. */
+  /// Whether the node has founded a network that has had no admin yet.
   public boolean awaitsAdmin() {
     return stage == Stage.AWAITING_ADMIN;
   }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Joins a private network by a link for nodes, over HTTP. */
+/// Joins a private network by a link for nodes, over HTTP.
 final class NodeJoin {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeJoin.class);
@@ -51,10 +51,8 @@ final class NodeJoin {
     this.link = link;
   }
 
-  /**
-   * Joins the network, and returns the updated network file. Idempotent: a node that has joined
-   * sends nothing.
-   */
+  /// Joins the network, and returns the updated network file. Idempotent: a node that has joined
+  /// sends nothing.
   Future<NetworkFile> run(NetworkFile saved) {
     if (link.form() != JoinLink.Form.NETWORK) {
       throw cannotJoin(FOR_PEOPLE, null);
@@ -75,10 +73,8 @@ final class NodeJoin {
         .recover(failure -> hasAsked ? goOn(saved, failure) : explain(failure));
   }
 
-  /**
-   * Sends the join request. The network id is saved first, since after a crash a used-up link could
-   * not provide it again.
-   */
+  /// Sends the join request. The network id is saved first, since after a crash a used-up link
+  /// could not provide it again.
   private Future<NetworkFile> join(ParleyClientImpl client, NetworkFile before) {
     LinkClient links = LinkClient.of(client);
     return links
@@ -109,11 +105,9 @@ final class NodeJoin {
         Stage.JOINING);
   }
 
-  /**
-   * Returns the addresses at which to dial the inviting node: first the link's URL, which has just
-   * worked. The link's host is also tried with the TCP port, since a node behind NAT may not know
-   * its public address.
-   */
+  /// Returns the addresses at which to dial the inviting node: first the link's URL, which has just
+  /// worked. The link's host is also tried with the TCP port, since a node behind NAT may not know
+  /// its public address.
   private Stream<Multiaddr> waysTo(NodeInfo host) {
     List<Multiaddr> announced = usable(host.addresses().stream()).toList();
     Stream<Multiaddr> byPort =
@@ -130,10 +124,8 @@ final class NodeJoin {
     return usable(Stream.concat(url, other.addresses().stream()));
   }
 
-  /**
-   * Parses announced addresses, and drops a remote node's loopback ones, which would lead to this
-   * machine.
-   */
+  /// Parses announced addresses, and drops a remote node's loopback ones, which would lead to this
+  /// machine.
   private Stream<Multiaddr> usable(Stream<String> texts) {
     boolean isHere = Reach.isLoopback(Multiaddr.ofUrl(link.node()));
     Reach narrowest = isHere ? Reach.SAME_MACHINE : Reach.SAME_NETWORK;

@@ -10,14 +10,12 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who may use a running node. It does not change until the node stops.
- *
- * @param network the network id; null unless the node is private
- * @param introducers the nodes that were in the network when this one joined. It trusts them until
- *     the roster has arrived. Each address ends with {@code /p2p/…}, and has nothing else if that
- *     node cannot be dialled
- */
+/// Who may use a running node. It does not change until the node stops.
+///
+/// @param network the network id; null unless the node is private
+/// @param introducers the nodes that were in the network when this one joined. It trusts them until
+///   the roster has arrived. Each address ends with `/p2p/…`, and has nothing else if that node
+///   cannot be dialled
 public record NodeMembership(Access access, @Nullable Hash network, List<Multiaddr> introducers) {
 
   public static final NodeMembership LOCAL = new NodeMembership(Access.LOCAL, null, List.of());
@@ -43,7 +41,7 @@ public record NodeMembership(Access access, @Nullable Hash network, List<Multiad
     return json;
   }
 
-  /** Throws an unchecked exception for anything that {@link #toJson} does not write. */
+  /// Throws an unchecked exception for anything that [#toJson] does not write.
   static NodeMembership fromJson(JsonObject json) {
     return switch (json.getString("access")) {
       case "local" -> LOCAL;

@@ -37,13 +37,11 @@ import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Signs and submits membership ops for one chat, with a key that the node holds. Confined to one
- * Vert.x context.
- */
+/// Signs and submits membership ops for one chat, with a key that the node holds. Confined to one
+/// Vert.x context.
 final class OpWriter implements OpAttempts.Target<Void> {
 
-  /** How often an op is submitted while the store replays its group. */
+  /// How often an op is submitted while the store replays its group.
   private static final int BUSY_ATTEMPTS = 50;
 
   private static final long RETRY_MS = 100;
@@ -75,10 +73,8 @@ final class OpWriter implements OpAttempts.Target<Void> {
     reader = new ReaderClient(node.vertx(), node.addresses(), 1);
   }
 
-  /**
-   * Returns a writer that signs roster ops with the root key; null without that key. The key file
-   * is read on each use, so that removing it takes effect immediately.
-   */
+  /// Returns a writer that signs roster ops with the root key; null without that key. The key file
+  /// is read on each use, so that removing it takes effect immediately.
   static Future<@Nullable OpWriter> ofRoot(LocalNode node, @Nullable Hash network) {
     return node.vertx()
         .executeBlocking(() -> RootKeyFile.read(node.data()))
@@ -93,12 +89,10 @@ final class OpWriter implements OpAttempts.Target<Void> {
     return make(Change.add(target, role).withTerms(terms));
   }
 
-  /**
-   * Creates a random invite link to the network.
-   *
-   * @param purpose the term that says whom the link admits
-   * @param beforeAdd a step that gets the link's address before the link exists
-   */
+  /// Creates a random invite link to the network.
+  ///
+  /// @param purpose the term that says whom the link admits
+  /// @param beforeAdd a step that gets the link's address before the link exists
   Future<JoinLink> invite(
       URI url, LinkOptions options, Term purpose, Function<Address, Future<?>> beforeAdd) {
     JoinLink link = JoinLinks.random(url, JoinLink.Form.NETWORK, chat, new SecureRandom());
@@ -114,26 +108,24 @@ final class OpWriter implements OpAttempts.Target<Void> {
         .map(link);
   }
 
-  /** Signs an op whose parents are the current heads. */
+  /// Signs an op whose parents are the current heads.
   Future<Void> make(Change change) {
     return OpAttempts.run(this, change, _ -> {});
   }
 
-  /** Signs an op with a single parent. */
+  /// Signs an op with a single parent.
   Future<Void> makeAfter(Hash prev, ChatKind kind, Change change) {
     return sign(kind, List.of(prev), change).compose(op -> store(op, Source.UNDO, BUSY_ATTEMPTS));
   }
 
-  /**
-   * Revokes an invite link, and keeps its invitees.
-   *
-   * @param budget see {@link OpAttempts#run}
-   */
+  /// Revokes an invite link, and keeps its invitees.
+  ///
+  /// @param budget see [OpAttempts#run]
   Future<Void> revoke(Address link, IntConsumer budget) {
     return OpAttempts.run(this, Change.remove(link, Role.INVITATION), budget);
   }
 
-  /** Runs a step for each of the chat's invite links that match, one after the other. */
+  /// Runs a step for each of the chat's invite links that match, one after the other.
   Future<Void> forEachLink(Predicate<Invitation> wanted, Function<Invitation, Future<?>> step) {
     return forLinksAfter(
         null, link -> wanted.test(link) ? step.apply(link) : Future.succeededFuture());

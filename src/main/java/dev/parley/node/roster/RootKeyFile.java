@@ -12,10 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The file with the root key of a network, in the data directory of its founder. The operator may
- * move it away at any time. Methods block on disk I/O.
- */
+/// The file with the root key of a network, in the data directory of its founder. The operator may
+/// move it away at any time. Methods block on disk I/O.
 public final class RootKeyFile {
 
   public static final String NAME = "root.key";
@@ -42,16 +40,14 @@ public final class RootKeyFile {
     }
   }
 
-  /**
-   * Saves a new key under a temporary name. It gets its name after the network is saved, so a crash
-   * leaves neither a network without its root key, nor a root key without its network.
-   */
+  /// Saves a new key under a temporary name. It gets its name after the network is saved, so a
+  /// crash leaves neither a network without its root key, nor a root key without its network.
   static void prepare(Path data, SigningKey root) throws IOException {
     Files.deleteIfExists(prepared(data));
     HexSecretFile.create(prepared(data), root.privateKey());
   }
 
-  /** Renames a prepared root key file to its final name, if one exists. */
+  /// Renames a prepared root key file to its final name, if one exists.
   static void commit(Path data) throws IOException {
     if (Files.exists(prepared(data))) {
       Files.move(prepared(data), in(data), StandardCopyOption.ATOMIC_MOVE);

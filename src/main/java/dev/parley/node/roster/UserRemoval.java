@@ -25,19 +25,15 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Removes one user from the roster with the root key, under all her keys. Confined to one Vert.x
- * context.
- */
+/// Removes one user from the roster with the root key, under all her keys. Confined to one Vert.x
+/// context.
 final class UserRemoval {
 
   private static final int PAGE = 100;
   private static final int ROUNDS = 3;
 
-  /**
-   * @param own the key by which the application knows the user, and those that have replaced it
-   * @param links the links by which the user could come back
-   */
+  /// @param own the key by which the application knows the user, and those that have replaced it
+  /// @param links the links by which the user could come back
   private record Keys(List<Address> own, Set<Address> links) {}
 
   private final LocalNode node;
@@ -47,7 +43,7 @@ final class UserRemoval {
   private final Map<Hash, MemberOp> ops = new HashMap<>();
   private @Nullable Bytes cursor;
 
-  /** The user's keys and links; null if an op that could change them has been read since. */
+  /// The user's keys and links; null if an op that could change them has been read since.
   private @Nullable Keys resolved;
 
   UserRemoval(LocalNode node, Hash network, OpWriter root) {
@@ -57,10 +53,8 @@ final class UserRemoval {
     this.reader = new ReaderClient(node.vertx(), node.addresses(), 1);
   }
 
-  /**
-   * Removes the user's keys until none is left, since a hostile user can race a removal with
-   * another replacement of her key.
-   */
+  /// Removes the user's keys until none is left, since a hostile user can race a removal with
+  /// another replacement of her key.
   Future<Void> remove(Address user) {
     return remove(user, ROUNDS);
   }
@@ -97,7 +91,7 @@ final class UserRemoval {
         changes.linksKnownTo(user));
   }
 
-  /** Returns those of the keys that are members, or wait for approval. */
+  /// Returns those of the keys that are members, or wait for approval.
   private Future<List<Address>> listed(List<Address> keys) {
     return reader
         .rosterStatuses(keys)
@@ -108,7 +102,7 @@ final class UserRemoval {
                 .toList());
   }
 
-  /** Revokes the links by which the user could come back with a new key. */
+  /// Revokes the links by which the user could come back with a new key.
   private Future<Void> revokeLinks(Set<Address> links) {
     return root.forEachLink(
         link ->
@@ -118,10 +112,8 @@ final class UserRemoval {
         link -> root.revoke(link.address(), _ -> {}));
   }
 
-  /**
-   * Keeps an op. A removal by the root key, such as those of the last round, gives the user no new
-   * key or link, so it is no reason to resolve the roster again.
-   */
+  /// Keeps an op. A removal by the root key, such as those of the last round, gives the user no new
+  /// key or link, so it is no reason to resolve the roster again.
   private void keep(MemberOp op) {
     boolean isRemovalByRoot = op.type() == OpType.REMOVE && op.author().equals(root.address());
     if (ops.put(op.key(), op) == null && !isRemovalByRoot) {
@@ -129,7 +121,7 @@ final class UserRemoval {
     }
   }
 
-  /** Reads the ops that are new since the last round. */
+  /// Reads the ops that are new since the last round.
   private Future<Void> readOps() {
     return reader
         .ask(new Query.GroupOps(root.address(), network, PAGE, cursor))
@@ -140,7 +132,7 @@ final class UserRemoval {
         });
   }
 
-  /** Reads the leaves that name a successor, some of which the list of ops may omit. */
+  /// Reads the leaves that name a successor, some of which the list of ops may omit.
   private Future<Void> readLockOuts(@Nullable Address after) {
     return reader
         .rosterOps(new RosterQuery.Leaves(PAGE, after))

@@ -23,36 +23,30 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A reverse proxy for the API of an untrusted node. The responses reach the web client, which holds
- * keys, so the proxy forwards only data, and only the headers that the web client reads.
- */
+/// A reverse proxy for the API of an untrusted node. The responses reach the web client, which
+/// holds keys, so the proxy forwards only data, and only the headers that the web client reads.
 final class ApiProxy {
 
   private static final int CONNECT_MS = 5_000;
 
-  /**
-   * Idle timeout. A working connection is never silent this long: event streams have heartbeats.
-   */
+  /// Idle timeout. A working connection is never silent this long: event streams have heartbeats.
   private static final int SILENCE_MS = 60_000;
 
   private static final Set<String> DATA =
       Set.of("application/json", "application/problem+json", "text/event-stream", "text/plain");
 
-  /**
-   * The content type of file pieces. Browsers offer it as a download, so it is forwarded only for
-   * signed file requests.
-   */
+  /// The content type of file pieces. Browsers offer it as a download, so it is forwarded only for
+  /// signed file requests.
   private static final String PIECE = "application/octet-stream";
 
-  /** The request headers to forward. The page code is left out: it must stay on this machine. */
+  /// The request headers to forward. The page code is left out: it must stay on this machine.
   private static final List<String> SENT =
       List.of((Credentials.ALLOWED_HEADERS + ", Accept-Encoding, Content-Length").split(", "))
           .stream()
           .filter(name -> !name.equals("X-Page-Code"))
           .toList();
 
-  /** The response headers to forward. The web client needs the dates to learn the node's time. */
+  /// The response headers to forward. The web client needs the dates to learn the node's time.
   private static final List<String> RETURNED =
       List.of(
           "Content-Type",
@@ -69,10 +63,8 @@ final class ApiProxy {
   private final RequestOptions node;
   private final String prefix;
 
-  /**
-   * @param node the address of the node, which may have a path
-   * @param connections the maximum number of concurrent calls
-   */
+  /// @param node the address of the node, which may have a path
+  /// @param connections the maximum number of concurrent calls
   ApiProxy(Vertx vertx, URI node, int connections) {
     boolean https = "https".equals(node.getScheme());
     HttpClientOptions options =
@@ -94,7 +86,7 @@ final class ApiProxy {
     return HttpClients.close(http);
   }
 
-  /** Forwards a request and its response, with backpressure in both directions. */
+  /// Forwards a request and its response, with backpressure in both directions.
   void forward(HttpExchange exchange) {
     HttpServerRequest request = exchange.request().pause();
     String query = request.query() == null ? "" : "?" + request.query();
@@ -154,7 +146,7 @@ final class ApiProxy {
         .onComplete(end -> finish(exchange.request(), end.succeeded()));
   }
 
-  /** Whether a response is API data, and not a redirect, a page or anything that a browser runs. */
+  /// Whether a response is API data, and not a redirect, a page or anything that a browser runs.
   private static boolean isData(HttpClientResponse answer) {
     int status = answer.statusCode();
     String type = answer.getHeader(HttpHeaders.CONTENT_TYPE);
@@ -170,7 +162,7 @@ final class ApiProxy {
         && PIECE.equals(answer.getHeader(HttpHeaders.CONTENT_TYPE));
   }
 
-  /** Aborts the connection if the response was truncated, so that it does not look complete. */
+  /// Aborts the connection if the response was truncated, so that it does not look complete.
   private static void finish(HttpServerRequest request, boolean complete) {
     if (!complete) {
       Channels.abort(request.connection());
@@ -179,9 +171,7 @@ final class ApiProxy {
     }
   }
 
-  /**
-   * Responds with 502 and no Parley error code, so clients know that no node answered, and retry.
-   */
+  /// Responds with 502 and no Parley error code, so clients know that no node answered, and retry.
   private static void refuse(HttpExchange exchange, String reason) {
     exchange.request().resume();
     exchange.response().putHeader(HttpHeaders.CONTENT_TYPE, "text/plain");

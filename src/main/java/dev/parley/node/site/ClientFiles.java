@@ -11,23 +11,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.web3j.crypto.Hash;
 
-/**
- * The web client: a page and its files, as the build has put them into the jar. A jar that was
- * built without the client has none.
- */
+/// The web client: a page and its files, as the build has put them into the jar. A jar that was
+/// built without the client has none.
 public final class ClientFiles {
 
-  /** The directory of the client's files, whose names contain content hashes. */
+  /// The directory of the client's files, whose names contain content hashes.
   public static final String DIRECTORY = "/client/";
 
   private static final String RESOURCES = "/web" + DIRECTORY;
 
-  /**
-   * A strict Content Security Policy, because the web client holds keys: only its own scripts run,
-   * and nothing can turn text into HTML. The only Trusted Types policy lets the web client set the
-   * URL of its service worker. The web client may connect to any HTTPS address, so that it can go
-   * on at another node: a list of the nodes would show them to strangers, and go stale in caches.
-   */
+  /// A strict Content Security Policy, because the web client holds keys: only its own scripts run,
+  /// and nothing can turn text into HTML. The only Trusted Types policy lets the web client set the
+  /// URL of its service worker. The web client may connect to any HTTPS address, so that it can go
+  /// on at another node: a list of the nodes would show them to strangers, and go stale in caches.
   static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; "
           + Page.ANY_NODE
@@ -36,14 +32,14 @@ public final class ClientFiles {
           + " worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
           + " require-trusted-types-for 'script'; trusted-types parley-worker";
 
-  /** An application may show its hosted web client in a frame. */
+  /// An application may show its hosted web client in a frame.
   private static final String HOSTED_POLICY =
       POLICY.replace("frame-ancestors 'none'", "frame-ancestors 'self'");
 
-  /** The tags for link previews, which describe an invite link. */
+  /// The tags for link previews, which describe an invite link.
   private static final Pattern PREVIEW_TAGS = Pattern.compile("(?m)^ *<meta property=\"og:.*\n");
 
-  /** The web client may ask for what voice messages and calls need, but not for the location. */
+  /// The web client may ask for what voice messages and calls need, but not for the location.
   static final String PERMISSIONS =
       "microphone=(self), camera=(self), display-capture=(self), screen-wake-lock=(self), geolocation=()";
 
@@ -58,10 +54,10 @@ public final class ClientFiles {
 
   private static final Pattern HASHED = Pattern.compile(".*-[0-9A-Z]{8}\\.\\w+");
 
-  /** The path of the service worker. Browsers request it with the Service-Worker header. */
+  /// The path of the service worker. Browsers request it with the Service-Worker header.
   public static final String WORKER = "/worker.js";
 
-  /** A service worker that unregisters itself, for jars without the client. */
+  /// A service worker that unregisters itself, for jars without the client.
   private static final byte[] NO_WORKER =
       ("addEventListener('install', () => skipWaiting());"
               + "addEventListener('activate', event => event.waitUntil(registration.unregister()));")
@@ -69,7 +65,7 @@ public final class ClientFiles {
 
   private ClientFiles() {}
 
-  /** The page at {@code /} and the files below {@link #DIRECTORY}, by path; empty without them. */
+  /// The page at `/` and the files below [#DIRECTORY], by path; empty without them.
   static Map<String, Page> load() {
     Map<String, Page> files = new HashMap<>();
     files.put(WORKER, Page.worker(NO_WORKER));
@@ -87,11 +83,9 @@ public final class ClientFiles {
     return files;
   }
 
-  /**
-   * Returns the files that differ in a hosted web client; empty without the client. The service
-   * worker is changed too, so that it replaces that of a plain web client at the same URL, and
-   * drops the cached page. It then has no valid hash of the page, and so never caches it.
-   */
+  /// Returns the files that differ in a hosted web client; empty without the client. The service
+  /// worker is changed too, so that it replaces that of a plain web client at the same URL, and
+  /// drops the cached page. It then has no valid hash of the page, and so never caches it.
   static Map<String, Page> hosted(Map<String, Page> plain) {
     if (!plain.containsKey("/")) {
       return Map.of();
@@ -108,12 +102,12 @@ public final class ClientFiles {
         requireNonNull(plain.get(WORKER)).replacing(hash, "hosted"));
   }
 
-  /** Whether a Content Security Policy is that of the web client's page. */
+  /// Whether a Content Security Policy is that of the web client's page.
   static boolean isPolicy(String policy) {
     return policy.equals(POLICY) || policy.equals(HOSTED_POLICY);
   }
 
-  /** The URL paths of the web client's files; empty if the jar has no client. */
+  /// The URL paths of the web client's files; empty if the jar has no client.
   public static List<String> paths() {
     List<String> names = names();
     return names.isEmpty()

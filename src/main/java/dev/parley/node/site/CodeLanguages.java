@@ -13,10 +13,8 @@ import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Node;
 
-/**
- * Examples in several languages: code blocks in different languages that follow each other. Readers
- * choose one language for the whole page.
- */
+/// Examples in several languages: code blocks in different languages that follow each other.
+/// Readers choose one language for the whole page.
 final class CodeLanguages {
 
   private static final Map<String, String> TITLES = Map.of("js", "JavaScript", "python", "Python");
@@ -38,7 +36,7 @@ final class CodeLanguages {
     return keys.stream().map(key -> new Language(key, requireNonNull(TITLES.get(key)))).toList();
   }
 
-  /** Adds attributes that say for which language choices a block is shown. */
+  /// Adds attributes that say for which language choices a block is shown.
   void describe(Node node, String tag, Map<String, String> attributes) {
     String shown = choices.get(node);
     if (shown != null && tag.equals("pre")) {
@@ -47,7 +45,7 @@ final class CodeLanguages {
     }
   }
 
-  /** Picks a block for each language: its own, else the first one. */
+  /// Picks a block for each language: its own, else the first one.
   private void choose(List<FencedCodeBlock> example) {
     for (String key : keys) {
       FencedCodeBlock shown =

@@ -10,7 +10,7 @@ import org.commonmark.renderer.NodeRenderer;
 import org.commonmark.renderer.html.HtmlNodeRendererContext;
 import org.commonmark.renderer.html.HtmlWriter;
 
-/** Renders code blocks, and highlights comments and strings. */
+/// Renders code blocks, and highlights comments and strings.
 final class CodeRenderer implements NodeRenderer {
 
   private static final String STRING = "|(\"(?:\\\\.|[^\"\\\\\n])*\"|'(?:\\\\.|[^'\\\\\n])*')";
@@ -18,7 +18,7 @@ final class CodeRenderer implements NodeRenderer {
   private static final Pattern SLASH =
       Pattern.compile("(//[^\n]*|/\\*(?:[^*]|\\*(?!/))*+\\*/)" + STRING);
 
-  /** Token patterns by language. Other blocks are program output or our own formats. */
+  /// Token patterns by language. Other blocks are program output or our own formats.
   private static final Map<String, Pattern> TOKENS =
       Map.of("sh", HASH, "python", HASH, "toml", HASH, "js", SLASH, "java", SLASH, "go", SLASH);
 

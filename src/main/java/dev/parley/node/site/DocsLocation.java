@@ -1,12 +1,10 @@
 package dev.parley.node.site;
 
-/**
- * Where the documentation is served, which decides the form of its links. All links are relative,
- * since a node may be served below a prefix.
- */
+/// Where the documentation is served, which decides the form of its links. All links are relative,
+/// since a node may be served below a prefix.
 public enum DocsLocation {
 
-  /** On a node: the index is {@code /docs}, and a page is {@code /docs/chapter/page}. */
+  /// On a node: the index is `/docs`, and a page is `/docs/chapter/page`.
   NODE {
     @Override
     String page(String from, String name) {
@@ -24,7 +22,7 @@ public enum DocsLocation {
     }
   },
 
-  /** In exported static files. */
+  /// In exported static files.
   FILES {
     @Override
     String page(String from, String name) {
@@ -42,12 +40,12 @@ public enum DocsLocation {
     }
   };
 
-  /** The link from one page to another. */
+  /// The link from one page to another.
   abstract String page(String from, String name);
 
-  /** The address of a file, such as the style sheet. */
+  /// The address of a file, such as the style sheet.
   abstract String file(String from, String name);
 
-  /** The address of a file that lies among the pages, such as a test vector. */
+  /// The address of a file that lies among the pages, such as a test vector.
   abstract String download(String from, String path);
 }

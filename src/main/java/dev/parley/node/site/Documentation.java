@@ -7,10 +7,8 @@ import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The pages of the documentation: the index and every page that it links to, in that order. A
- * heading of the index is the chapter of the pages below it.
- */
+/// The pages of the documentation: the index and every page that it links to, in that order. A
+/// heading of the index is the chapter of the pages below it.
 public final class Documentation {
 
   static final String INDEX = "index";
@@ -19,7 +17,7 @@ public final class Documentation {
 
   private Documentation() {}
 
-  /** Reads and renders all pages, which takes a few tenths of a second. */
+  /// Reads and renders all pages, which takes a few tenths of a second.
   public static List<Article> load(DocsLocation target) {
     Map<String, GeneratedSection> generated =
         ServiceLoader.load(GeneratedSection.class, Documentation.class.getClassLoader()).stream()
@@ -34,7 +32,7 @@ public final class Documentation {
     return List.copyOf(articles);
   }
 
-  /** Reads the files that the pages offer for download, by their paths below the documentation. */
+  /// Reads the files that the pages offer for download, by their paths below the documentation.
   static Map<String, byte[]> downloads(List<Article> articles) {
     return Stream.concat(
             Stream.of(STORIES), articles.stream().flatMap(article -> article.downloads().stream()))

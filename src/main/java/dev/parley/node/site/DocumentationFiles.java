@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Exports the documentation as static files, for a web server or for reading offline. */
+/// Exports the documentation as static files, for a web server or for reading offline.
 public final class DocumentationFiles {
 
   private static final List<String> SHARED =
@@ -16,12 +16,10 @@ public final class DocumentationFiles {
 
   private DocumentationFiles() {}
 
-  /**
-   * Writes all files into a directory, and creates it if it is missing. Files of the same names are
-   * replaced.
-   *
-   * @return the number of pages
-   */
+  /// Writes all files into a directory, and creates it if it is missing. Files of the same names
+  /// are replaced.
+  ///
+  /// @return the number of pages
   public static int write(Path directory) throws IOException {
     List<Article> articles = Documentation.load(DocsLocation.FILES);
     Map<String, byte[]> files = new LinkedHashMap<>();

@@ -7,10 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/**
- * Generates the documentation's endpoint summary from the OpenAPI description, with the core API
- * first.
- */
+/// Generates the documentation's endpoint summary from the OpenAPI description, with the core API
+/// first.
 public final class EndpointsSection implements GeneratedSection {
 
   private static final List<String> METHODS = List.of("get", "put", "post", "delete");

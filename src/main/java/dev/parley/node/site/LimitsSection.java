@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Generates the documentation's section on protocol limits. */
+/// Generates the documentation's section on protocol limits.
 public final class LimitsSection implements GeneratedSection {
 
   @Override

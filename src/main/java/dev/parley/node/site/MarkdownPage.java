@@ -28,7 +28,7 @@ import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 import org.jspecify.annotations.Nullable;
 
-/** A page in Markdown. Its links to other files become links to their pages. */
+/// A page in Markdown. Its links to other files become links to their pages.
 final class MarkdownPage {
 
   private static final Pattern PAGE_LINK = Pattern.compile("([a-z0-9./-]+)\\.md(#.*)?");
@@ -37,7 +37,7 @@ final class MarkdownPage {
   private static final String GENERATED = "generated: ";
   private static final String OPENAPI = "/openapi.json";
 
-  /** The interactive API reference, which exists only on a node. */
+  /// The interactive API reference, which exists only on a node.
   private static final String API = "/api";
 
   private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create());
@@ -85,7 +85,7 @@ final class MarkdownPage {
     }
   }
 
-  /** Maps each linked page to its chapter: the level 2 heading above its first link. */
+  /// Maps each linked page to its chapter: the level 2 heading above its first link.
   Map<String, String> chapters() {
     return chapters;
   }
@@ -144,7 +144,7 @@ final class MarkdownPage {
         text.toString().strip());
   }
 
-  /** Gives headings the ids that GitHub gives them, and makes them links to themselves. */
+  /// Gives headings the ids that GitHub gives them, and makes them links to themselves.
   private final class Anchors extends AbstractVisitor {
 
     private final IdGenerator ids = IdGenerator.builder().build();
@@ -202,7 +202,7 @@ final class MarkdownPage {
       visitChildren(link);
     }
 
-    /** Inlines an image as a data URL, so that it needs no path of its own. */
+    /// Inlines an image as a data URL, so that it needs no path of its own.
     @Override
     public void visit(Image image) {
       String path = URI.create("/docs/" + name).resolve(image.getDestination()).getPath();

@@ -13,33 +13,25 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A static file in memory, in plain and compressed form, with its ETags. The {@code StaticHandler}
- * of vertx-web does not fit: it needs the files on the disk, and opens them on the event loop.
- */
+/// A static file in memory, in plain and compressed form, with its ETags. The `StaticHandler` of
+/// vertx-web does not fit: it needs the files on the disk, and opens them on the event loop.
 public final class Page {
 
   private static final int MIN_GZIP_BYTES = 1_024;
   private static final String FILE_POLICY = "default-src 'none'; sandbox";
 
-  /**
-   * The CSP of the web client's scripts, which applies to those that run as workers. A sandbox
-   * would give a worker an opaque origin, and so take WebCrypto from it.
-   */
+  /// The CSP of the web client's scripts, which applies to those that run as workers. A sandbox
+  /// would give a worker an opaque origin, and so take WebCrypto from it.
   private static final String SCRIPT_POLICY = "default-src 'none'";
 
-  /**
-   * The CSP directive that lets the web client and its service worker connect to any HTTPS node.
-   */
+  /// The CSP directive that lets the web client and its service worker connect to any HTTPS node.
   static final String ANY_NODE = "connect-src 'self' https:";
 
-  /**
-   * The CSP directive for a web client on loopback, whose failover nodes may have no TLS
-   * certificates.
-   */
+  /// The CSP directive for a web client on loopback, whose failover nodes may have no TLS
+  /// certificates.
   private static final String ANY_NODE_OR_LOOPBACK = ANY_NODE + " http://127.0.0.1:*";
 
-  /** The Content Security Policy of the service worker. */
+  /// The Content Security Policy of the service worker.
   private static final String WORKER_POLICY = "default-src 'none'; script-src 'self'; " + ANY_NODE;
 
   static final String SCRIPT = "text/javascript; charset=utf-8";
@@ -74,24 +66,24 @@ public final class Page {
     return new Page(contentType, FILE_POLICY, FOR_MINUTES, content);
   }
 
-  /** A service worker with the scope {@code /}. */
+  /// A service worker with the scope `/`.
   static Page worker(byte[] content) {
     return new Page(SCRIPT, WORKER_POLICY, IF_UNCHANGED, content);
   }
 
-  /** A file that may be cached forever, because its name changes with its content. */
+  /// A file that may be cached forever, because its name changes with its content.
   static Page immutable(String contentType, byte[] content) {
     String policy = contentType.equals(SCRIPT) ? SCRIPT_POLICY : FILE_POLICY;
     return new Page(contentType, policy, FOR_A_YEAR, content);
   }
 
-  /** A copy of this page with a piece of its text replaced. */
+  /// A copy of this page with a piece of its text replaced.
   Page replacing(String text, String replacement) {
     String changed = plain.toString(StandardCharsets.UTF_8).replace(text, replacement);
     return new Page(contentType, policy, caching, changed.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Sets the headers of the response, and returns its body; null if the client has the page. */
+  /// Sets the headers of the response, and returns its body; null if the client has the page.
   public @Nullable Buffer respondTo(RoutingContext routing) {
     HttpServerResponse response = routing.response();
     boolean gzip = gzipped != null && Gzip.isAccepted(routing.request());
@@ -121,10 +113,8 @@ public final class Page {
     return gzip ? gzipped : plain;
   }
 
-  /**
-   * Whether the cached copy is current. For the client's entry points, a compromised node could
-   * have served modified code with any validator that it can predict, including a wildcard.
-   */
+  /// Whether the cached copy is current. For the client's entry points, a compromised node could
+  /// have served modified code with any validator that it can predict, including a wildcard.
   private boolean isFresh(RoutingContext routing) {
     if (workerTag != null) {
       return routing

@@ -6,13 +6,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The HTML around an article: header, chapter tree, and links to the previous and next page. */
+/// The HTML around an article: header, chapter tree, and links to the previous and next page.
 final class PageLayout {
 
-  /**
-   * Allows the node's own styles, images and scripts. Scripts run in a sandbox, so they cannot read
-   * the web client's storage.
-   */
+  /// Allows the node's own styles, images and scripts. Scripts run in a sandbox, so they cannot
+  /// read the web client's storage.
   static final String POLICY =
       "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self';"
           + " img-src 'self' data:;"
@@ -23,16 +21,14 @@ final class PageLayout {
   static final String STYLE = "style.css";
   static final String ICON = "favicon.svg";
 
-  /** Chapters whose examples are for users of this node; other chapters are for operators. */
+  /// Chapters whose examples are for users of this node; other chapters are for operators.
   private static final Set<String> FOR_USERS = Set.of("start", "build");
 
   private final List<Article> all;
   private final DocsLocation target;
   private final String pageCode;
 
-  /**
-   * @param pageCode the secret by which a node recognizes its own pages; empty in exported files
-   */
+  /// @param pageCode the secret by which a node recognizes its own pages; empty in exported files
   PageLayout(List<Article> all, DocsLocation target, String pageCode) {
     this.all = all;
     this.target = target;
@@ -106,9 +102,7 @@ final class PageLayout {
         isOnNode ? "<a href=\"" + home + "#server\">Server status</a>" : "");
   }
 
-  /**
-   * The navigation tree. The current chapter is expanded, and the current page lists its sections.
-   */
+  /// The navigation tree. The current chapter is expanded, and the current page lists its sections.
   private String tree(Article shown) {
     StringBuilder html =
         new StringBuilder("<nav id=\"tree\" popover aria-label=\"Documentation\">\n<ul>\n");
@@ -160,7 +154,7 @@ final class PageLayout {
     return html.append("</ul>\n").toString();
   }
 
-  /** The language selector. It works without scripts: the style sheet hides the other languages. */
+  /// The language selector. It works without scripts: the style sheet hides the other languages.
   private static String languages(Article article) {
     if (article.languages().isEmpty()) {
       return "";

@@ -11,15 +11,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** All pages and files for browsers, by path. */
+/// All pages and files for browsers, by path.
 public final class Pages {
 
   private static final String SCRIPT_PATH = "/api/scalar.js";
 
-  /**
-   * The CSP of the API reference, which has inline styles and calls only this node. The sandbox
-   * keeps its third-party script out of the browser storage of the node's other pages.
-   */
+  /// The CSP of the API reference, which has inline styles and calls only this node. The sandbox
+  /// keeps its third-party script out of the browser storage of the node's other pages.
   private static final String REFERENCE_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"
           + " img-src 'self' data:; font-src 'self' data:; connect-src 'self';"
@@ -40,11 +38,9 @@ public final class Pages {
     this.pages = pages;
   }
 
-  /**
-   * Reads the files. Documentation and the script of the reference are loaded lazily.
-   *
-   * @param pageCode the secret by which the node recognizes its own sandboxed pages
-   */
+  /// Reads the files. Documentation and the script of the reference are loaded lazily.
+  ///
+  /// @param pageCode the secret by which the node recognizes its own sandboxed pages
   public static Pages load(String pageCode) {
     Map<String, Page> pages = new HashMap<>(files());
     String reference = Resources.text("/web/api.html").replace("PAGE-CODE", pageCode);
@@ -52,14 +48,14 @@ public final class Pages {
     return new Pages(pageCode, Map.copyOf(pages));
   }
 
-  /** A copy whose web client knows that the user's own machine serves it, and not its node. */
+  /// A copy whose web client knows that the user's own machine serves it, and not its node.
   public Pages selfHosted() {
     Map<String, Page> marked = new HashMap<>(pages);
     marked.computeIfPresent("/", (_, page) -> page.replacing("<html ", "<html data-self-hosted "));
     return new Pages(pageCode, Map.copyOf(marked));
   }
 
-  /** The files that all nodes of a process share. */
+  /// The files that all nodes of a process share.
   private static synchronized Map<String, Page> files() {
     if (files == null) {
       files = readFiles();
@@ -78,7 +74,7 @@ public final class Pages {
     return pages;
   }
 
-  /** The page at a decoded path. */
+  /// The page at a decoded path.
   public Future<@Nullable Page> find(String path, Vertx vertx) {
     Page page = pages.get(path);
     if (page != null) {
@@ -89,22 +85,20 @@ public final class Pages {
         : once(articles, vertx, this::renderArticles).map(all -> all.get(articlePath(path)));
   }
 
-  /** Like {@link #find}, but with a web client that gets its account from the application. */
+  /// Like [#find], but with a web client that gets its account from the application.
   public Future<@Nullable Page> findHosted(String path, Vertx vertx) {
     return once(hosted, vertx, () -> ClientFiles.hosted(pages))
         .compose(own ->
             own.containsKey(path) ? Future.succeededFuture(own.get(path)) : find(path, vertx));
   }
 
-  /** Maps a URL path to its article. Without the web client, the home page is the documentation. */
+  /// Maps a URL path to its article. Without the web client, the home page is the documentation.
   private static String articlePath(String path) {
     return path.equals("/") ? "/docs" : path;
   }
 
-  /**
-   * Computes a value lazily on a worker thread. All event loops share it, and each gets the result
-   * on its own thread.
-   */
+  /// Computes a value lazily on a worker thread. All event loops share it, and each gets the result
+  /// on its own thread.
   private static <T> Future<T> once(
       AtomicReference<Future<T>> made, Vertx vertx, Callable<T> maker) {
     Future<T> known = made.get();

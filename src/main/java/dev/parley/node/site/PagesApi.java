@@ -15,12 +15,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves the pages for browsers.
- *
- * @param isLocal whether browsers of this machine reach the node without a proxy
- * @param url where others reach the node
- */
+/// Serves the pages for browsers.
+///
+/// @param isLocal whether browsers of this machine reach the node without a proxy
+/// @param url where others reach the node
 public record PagesApi(Vertx vertx, Pages pages, boolean isLocal, @Nullable URI url) {
 
   private static final String LOCALHOST = "localhost";
@@ -37,10 +35,8 @@ public record PagesApi(Vertx vertx, Pages pages, boolean isLocal, @Nullable URI 
     }
   }
 
-  /**
-   * Redirects {@code /docs/} to {@code /docs}, where the relative links of the page work. The
-   * location is relative, so it stays below any prefix.
-   */
+  /// Redirects `/docs/` to `/docs`, where the relative links of the page work. The location is
+  /// relative, so it stays below any prefix.
   private void redirectFinalSlash(HttpCall call) {
     if (!call.request().path().endsWith("/")) {
       send(call);
@@ -50,7 +46,7 @@ public record PagesApi(Vertx vertx, Pages pages, boolean isLocal, @Nullable URI 
     call.end(307, null);
   }
 
-  /** Redirects localhost to 127.0.0.1. Browser storage is per origin, so there must be only one. */
+  /// Redirects localhost to 127.0.0.1. Browser storage is per origin, so there must be only one.
   private void redirectLocalhost(HttpCall call) {
     String host = call.request().getHeader(HttpHeaders.HOST);
     if (host == null || !host.startsWith(LOCALHOST)) {

@@ -13,7 +13,7 @@ import org.commonmark.node.Paragraph;
 import org.commonmark.node.SoftLineBreak;
 import org.commonmark.node.Text;
 
-/** Extracts the text of a part of a page, on one line and without markup. */
+/// Extracts the text of a part of a page, on one line and without markup.
 final class PlainText extends AbstractVisitor {
 
   private final StringBuilder text = new StringBuilder();
@@ -56,7 +56,7 @@ final class PlainText extends AbstractVisitor {
     text.append(' ');
   }
 
-  /** Skips an image and its alt text. */
+  /// Skips an image and its alt text.
   @Override
   public void visit(Image image) {
     text.append(' ');

@@ -6,15 +6,15 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Reads files of the jar. Paths are those below {@code src/main/resources}. */
+/// Reads files of the jar. Paths are those below `src/main/resources`.
 public final class Resources {
 
-  /** The build puts Parley's own files here, apart from those of a program that embeds a node. */
+  /// The build puts Parley's own files here, apart from those of a program that embeds a node.
   private static final String OWN = "/dev/parley";
 
   private Resources() {}
 
-  /** Reads a resource, and throws if it is missing from the jar. */
+  /// Reads a resource, and throws if it is missing from the jar.
   public static byte[] bytes(String path) {
     return find(path).orElseThrow(() -> new IllegalStateException("this jar lacks " + OWN + path));
   }

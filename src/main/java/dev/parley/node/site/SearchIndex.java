@@ -5,18 +5,14 @@ import io.vertx.core.json.JsonArray;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/**
- * The search: its code, and the text of all pages. It is a script and not JSON, because pages
- * opened from the disk cannot use fetch. Addresses are relative to the script.
- */
+/// The search: its code, and the text of all pages. It is a script and not JSON, because pages
+/// opened from the disk cannot use fetch. Addresses are relative to the script.
 final class SearchIndex {
 
   static final String FILE = "docs-search.js";
 
-  /**
-   * The search script, built from {@code docs-search.ts}. It is absent from a jar without the web
-   * client.
-   */
+  /// The search script, built from `docs-search.ts`. It is absent from a jar without the web
+  /// client.
   private static final String CODE = "/web/client/" + FILE;
 
   private SearchIndex() {}

@@ -6,11 +6,9 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * All settings with their defaults, from the comments of {@code conf/node.toml}. A comment belongs
- * to the settings below it, up to the next empty line; a comment without settings describes its
- * table.
- */
+/// All settings with their defaults, from the comments of `conf/node.toml`. A comment belongs to
+/// the settings below it, up to the next empty line; a comment without settings describes its
+/// table.
 public final class SettingsSection implements GeneratedSection {
 
   private static final Pattern TABLE = Pattern.compile("\\[([a-z0-9.]+)]");

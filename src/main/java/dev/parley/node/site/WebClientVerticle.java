@@ -35,10 +35,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * Serves the web client of this jar to the browsers of this machine, and proxies the API to a
- * remote node. Nothing that the node sends can become a page or a script here.
- */
+/// Serves the web client of this jar to the browsers of this machine, and proxies the API to a
+/// remote node. Nothing that the node sends can become a page or a script here.
 public final class WebClientVerticle extends VerticleBase {
 
   private static final String HOST = "127.0.0.1";
@@ -56,10 +54,8 @@ public final class WebClientVerticle extends VerticleBase {
   private ApiProxy api;
   private HttpServer server;
 
-  /**
-   * @param node the address of the node, which may have a path
-   * @param port 0 for a free one
-   */
+  /// @param node the address of the node, which may have a path
+  /// @param port 0 for a free one
   public WebClientVerticle(URI node, int port) {
     this.node = node;
     this.options = HttpOptions.defaults().listenOn(HOST, port);
@@ -96,7 +92,7 @@ public final class WebClientVerticle extends VerticleBase {
     return api.close();
   }
 
-  /** Returns the web client's URL. */
+  /// Returns the web client's URL.
   public URI page() {
     return URI.create("http://" + HOST + ":" + server.actualPort() + "/");
   }

@@ -1,7 +1,5 @@
-/**
- * Serves the static site: the web client, the documentation with its search index, and the API
- * reference.
- */
+/// Serves the static site: the web client, the documentation with its search index, and the API
+/// reference.
 @NullMarked
 package dev.parley.node.site;
 

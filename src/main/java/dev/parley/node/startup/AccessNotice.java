@@ -6,7 +6,7 @@ import dev.parley.node.roster.NodeMembership;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
-/** The line of the log that says, at the start, who may use a node. */
+/// The line of the log that says, at the start, who may use a node.
 record AccessNotice(Level level, String text) {
 
   static AccessNotice of(NodeMembership membership) {

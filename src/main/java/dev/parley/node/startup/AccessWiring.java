@@ -27,23 +27,21 @@ import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of the API that differ between a private node and an open or local one. */
+/// The parts of the API that differ between a private node and an open or local one.
 abstract sealed class AccessWiring permits OpenAccessWiring, PrivateAccessWiring {
 
   private final Siblings siblings;
   private final Members members;
   private final NodeOrigins nodeOrigins;
 
-  /**
-   * @param others the configured siblings; none for a private node, whose roster names them
-   */
+  /// @param others the configured siblings; none for a private node, whose roster names them
   AccessWiring(NodeId self, List<OtherNode> others) {
     siblings = new Siblings(self, others.stream().map(OtherNode::id).toList());
     members = new Members(Signatures.addressOf(self), siblings);
     nodeOrigins = new NodeOrigins(others);
   }
 
-  /** Tests the access mode. Blocks on disk I/O. */
+  /// Tests the access mode. Blocks on disk I/O.
   static AccessWiring of(
       Vertx vertx,
       ApiOptions api,
@@ -60,7 +58,7 @@ abstract sealed class AccessWiring permits OpenAccessWiring, PrivateAccessWiring
     return siblings;
   }
 
-  /** The cached roster, which is empty unless the node is private. */
+  /// The cached roster, which is empty unless the node is private.
   final Members members() {
     return members;
   }
@@ -71,21 +69,21 @@ abstract sealed class AccessWiring permits OpenAccessWiring, PrivateAccessWiring
 
   abstract boolean isPrivate();
 
-  /** The block list, which only a node that is not private has. */
+  /// The block list, which only a node that is not private has.
   abstract @Nullable BlockedUsers blockedUsers();
 
-  /** Whether the node knows who may use it. */
+  /// Whether the node knows who may use it.
   abstract boolean isReady();
 
-  /** Whether a user has no access to the node's records. */
+  /// Whether a user has no access to the node's records.
   abstract Future<Boolean> isOutsider(ReaderClient reader, Address user);
 
   abstract List<Deployable> verticles(StreamQuota streams, WebPush push, Readiness readiness);
 
-  /** Adds the endpoints below {@code /network}. */
+  /// Adds the endpoints below `/network`.
   abstract void addNetworkApi(
       Handlers handlers, ReaderClient reader, NodeDirectory nodes, GroupOpsApi ops);
 
-  /** Creates the access control of one event loop, and adds the endpoints that belong to it. */
+  /// Creates the access control of one event loop, and adds the endpoints that belong to it.
   abstract AccessControl accessControl(Handlers handlers, ReaderClient reader);
 }

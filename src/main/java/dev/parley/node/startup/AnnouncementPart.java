@@ -8,11 +8,9 @@ import io.vertx.core.Vertx;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The last startup step, once all ports listen. It logs the access mode, and publishes the node's
- * URL in the list of nodes and the first admin's invite link. After a domain change, the list keeps
- * the old URL until the new one works.
- */
+/// The last startup step, once all ports listen. It logs the access mode, and publishes the node's
+/// URL in the list of nodes and the first admin's invite link. After a domain change, the list
+/// keeps the old URL until the new one works.
 record AnnouncementPart(
     Vertx vertx, NodeOptions options, StorePart store, P2pPart p2p, HttpPart http)
     implements NodePart {

@@ -7,7 +7,7 @@ import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.push.PushOptions;
 import dev.parley.node.turn.TurnOptions;
 
-/** The options of everything that the HTTP server serves. */
+/// The options of everything that the HTTP server serves.
 public record ApiOptions(
     HttpOptions http,
     PushOptions push,

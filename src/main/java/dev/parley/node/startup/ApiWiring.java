@@ -92,11 +92,9 @@ import java.util.UUID;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates the parts of a node's API, and wires their routes. It keeps the state that all event
- * loops share, and passes each part only what that part needs. {@link AccessWiring} has what
- * depends on the access mode, and {@link OperatorWiring} the endpoints for operators.
- */
+/// Creates the parts of a node's API, and wires their routes. It keeps the state that all event
+/// loops share, and passes each part only what that part needs. [AccessWiring] has what depends on
+/// the access mode, and [OperatorWiring] the endpoints for operators.
 public final class ApiWiring implements ApiFactory {
 
   private static final int MAX_MONITORING_QUERIES = 100;
@@ -135,7 +133,7 @@ public final class ApiWiring implements ApiFactory {
   private final TurnOptions turn;
   private volatile @Nullable InetSocketAddress tlsListener;
 
-  /** Creates the state that the API's event loops share. Blocks on disk I/O. */
+  /// Creates the state that the API's event loops share. Blocks on disk I/O.
   public ApiWiring(
       Vertx vertx,
       ApiOptions api,
@@ -190,7 +188,7 @@ public final class ApiWiring implements ApiFactory {
     return metrics;
   }
 
-  /** Returns the readiness state for load balancers. */
+  /// Returns the readiness state for load balancers.
   Readiness readiness() {
     return readiness;
   }
@@ -209,18 +207,18 @@ public final class ApiWiring implements ApiFactory {
     return certificates;
   }
 
-  /** Returns the one-time code that makes a user the operator. */
+  /// Returns the one-time code that makes a user the operator.
   public @Nullable String operatorCode() {
     return operator.operators().code();
   }
 
-  /** Reverts an operator's temporary log level. */
+  /// Reverts an operator's temporary log level.
   @Override
   public void close() {
     operator.logLevel().restore();
   }
 
-  /** Returns the warnings about push services. Does not block. */
+  /// Returns the warnings about push services. Does not block.
   public List<Warning> pushWarnings() {
     return push.failures().warnings();
   }
@@ -346,7 +344,7 @@ public final class ApiWiring implements ApiFactory {
     streamQuota.endAll(user::equals);
   }
 
-  /** Whether this node is ready for client traffic. */
+  /// Whether this node is ready for client traffic.
   private boolean serves() {
     return readiness.isReady() && access.isReady();
   }
@@ -364,7 +362,7 @@ public final class ApiWiring implements ApiFactory {
     return pipeline(cors, originCheck, (_, handler) -> handler.run(), handlers);
   }
 
-  /** Adds the endpoints that read and write records. */
+  /// Adds the endpoints that read and write records.
   private void addRecords(Handlers handlers, ReaderClient reader, P2pClient network) {
     int inFlight = limitsPerLoop.inFlight();
     // Allow more in-flight records for ops, which arrive in batches.
@@ -423,7 +421,7 @@ public final class ApiWiring implements ApiFactory {
         new Authenticator(signatures, accessControl, rateLimits, handlers, clockSkews()));
   }
 
-  /** Only members' clocks count. Other networks have no members: anybody can make up keys there. */
+  /// Only members' clocks count. Other networks have no members: anybody can make up keys there.
   private ObjLongConsumer<Address> clockSkews() {
     if (!access.isPrivate()) {
       return (_, _) -> {};

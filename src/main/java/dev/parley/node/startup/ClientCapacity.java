@@ -10,16 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/**
- * Lowers the limits of client connections to fit the process's limit of open files, and warns if
- * the heap is too small. Files for the database, the peers and the log are reserved first.
- */
+/// Lowers the limits of client connections to fit the process's limit of open files, and warns if
+/// the heap is too small. Files for the database, the peers and the log are reserved first.
 final class ClientCapacity {
 
-  /** The file descriptors reserved for the JVM, the event loops and the log. */
+  /// The file descriptors reserved for the JVM, the event loops and the log.
   private static final int RUNTIME_FILES = 128;
 
-  /** The file descriptors reserved for peer connections that are opening or closing. */
+  /// The file descriptors reserved for peer connections that are opening or closing.
   private static final int CHANGING_PEERS = 32;
 
   private static final int MIN_CLIENTS = 16;
@@ -28,18 +26,16 @@ final class ClientCapacity {
   private final long heap;
   private final Consumer<String> warning;
 
-  /**
-   * @param files the process's file descriptor limit
-   * @param heap the maximum heap in bytes
-   * @param warning receives warnings for the operator
-   */
+  /// @param files the process's file descriptor limit
+  /// @param heap the maximum heap in bytes
+  /// @param warning receives warnings for the operator
   ClientCapacity(long files, long heap, Consumer<String> warning) {
     this.files = files;
     this.heap = heap;
     this.warning = warning;
   }
 
-  /** Returns the options with their connection limits lowered to fit the file descriptor limit. */
+  /// Returns the options with their connection limits lowered to fit the file descriptor limit.
   NodeOptions fit(NodeOptions options) {
     warnOfHeap(options);
     long wanted = wanted(options);
@@ -66,7 +62,7 @@ final class ClientCapacity {
     return fitted;
   }
 
-  /** The default follows the heap and promises nothing, so lowering it deserves no warning. */
+  /// The default follows the heap and promises nothing, so lowering it deserves no warning.
   private static boolean hasOwnConnectionLimit(NodeOptions options) {
     HttpLimits defaults = HttpLimits.defaults();
     int connections = options.http().limits().connections();
@@ -108,7 +104,7 @@ final class ClientCapacity {
     return http + options.extensions().stream().mapToLong(Extension::connections).sum();
   }
 
-  /** The files needed besides client connections, if the process may open {@code limit} files. */
+  /// The files needed besides client connections, if the process may open `limit` files.
   private static long reserved(NodeOptions options, long limit) {
     long reserved = RUNTIME_FILES;
     if (options.roles().contains(NodeRole.STORE)) {

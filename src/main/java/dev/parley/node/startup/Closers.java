@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Closes what a node has opened, in reverse order. Thread-safe. */
+/// Closes what a node has opened, in reverse order. Thread-safe.
 public final class Closers {
 
   private static final Logger LOG = LoggerFactory.getLogger(Closers.class);
@@ -27,7 +27,7 @@ public final class Closers {
     stack.push(closer);
   }
 
-  /** Deploys a verticle, and registers its undeployment. */
+  /// Deploys a verticle, and registers its undeployment.
   Future<String> deploy(Vertx vertx, Deployable verticle) {
     return vertx
         .deployVerticle(verticle)
@@ -42,7 +42,7 @@ public final class Closers {
     return isClosing.get();
   }
 
-  /** Closes all resources, and continues after failures. Idempotent; the future never fails. */
+  /// Closes all resources, and continues after failures. Idempotent; the future never fails.
   public Future<Void> close() {
     if (isClosing.compareAndSet(false, true)) {
       AsyncLoop.whileTrue(() -> !stack.isEmpty(), this::closeNext).onComplete(closed);
@@ -57,10 +57,8 @@ public final class Closers {
         .otherwiseEmpty();
   }
 
-  /**
-   * Logs a failure to close. An unknown deployment is expected, since Vert.x undeploys child
-   * verticles first.
-   */
+  /// Logs a failure to close. An unknown deployment is expected, since Vert.x undeploys child
+  /// verticles first.
   private static void log(Throwable failure) {
     LOG.atLevel(failure instanceof IllegalStateException ? Level.DEBUG : Level.WARN)
         .log("a part of the node has failed to close: {}", FailureText.of(failure));

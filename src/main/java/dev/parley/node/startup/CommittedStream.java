@@ -30,13 +30,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads committed messages from the store's arrival log, at most one page ahead of the reader. A
- * slow reader therefore neither delays the writer nor fills the heap. The stream skips a message
- * whose author may not write in its group, and has the writer defer it until an op authorizes it.
- *
- * <p>Any thread may call the methods. The handlers run on the context that created the stream.
- */
+/// Reads committed messages from the store's arrival log, at most one page ahead of the reader. A
+/// slow reader therefore neither delays the writer nor fills the heap. The stream skips a message
+/// whose author may not write in its group, and has the writer defer it until an op authorizes it.
+///
+/// Any thread may call the methods. The handlers run on the context that created the stream.
 final class CommittedStream<T> implements ReadStream<T> {
 
   private record Item(SignedMessage message, String cursor) implements MessageWithCursor {}
@@ -49,7 +47,7 @@ final class CommittedStream<T> implements ReadStream<T> {
   private final Addresses addresses;
   private final Function<Item, T> view;
 
-  /** Whether the reader stores a cursor, and so can get the remaining messages later. */
+  /// Whether the reader stores a cursor, and so can get the remaining messages later.
   private final boolean isResumable;
 
   private final Promise<Void> closed = Promise.promise();
@@ -67,14 +65,14 @@ final class CommittedStream<T> implements ReadStream<T> {
   private boolean finishing;
   private boolean mayHaveMore = true;
 
-  /** Opens a stream that starts at the end of the arrival log. */
+  /// Opens a stream that starts at the end of the arrival log.
   static CommittedStream<SignedMessage> fromNow(Vertx vertx, Addresses addresses) {
     Future<@Nullable String> newest =
         vertx.eventBus().<String>request(addresses.newestArrival(), null).map(Message::body);
     return new CommittedStream<>(vertx, addresses, newest, Item::message, false);
   }
 
-  /** Opens a stream that starts after a cursor, or with null at the start of the arrival log. */
+  /// Opens a stream that starts after a cursor, or with null at the start of the arrival log.
   static CommittedStream<MessageWithCursor> after(
       Vertx vertx, Addresses addresses, @Nullable String cursor) {
     return new CommittedStream<>(
@@ -156,10 +154,8 @@ final class CommittedStream<T> implements ReadStream<T> {
     return closed.future();
   }
 
-  /**
-   * Ends the stream. Unless it is resumable, it first delivers the remaining messages. The future
-   * completes on the caller's context.
-   */
+  /// Ends the stream. Unless it is resumable, it first delivers the remaining messages. The future
+  /// completes on the caller's context.
   Future<Void> finish() {
     if (isResumable) {
       closed.tryComplete();
@@ -233,10 +229,8 @@ final class CommittedStream<T> implements ReadStream<T> {
         .onComplete(read -> context.runOnContext(_ -> pageRead(read)));
   }
 
-  /**
-   * Has the writer remember the hidden messages of a page, before any cursor moves past them. For a
-   * cursor that the reader stores, that must survive a power failure.
-   */
+  /// Has the writer remember the hidden messages of a page, before any cursor moves past them. For
+  /// a cursor that the reader stores, that must survive a power failure.
   private Future<Void> deferHidden(Query.Arrivals.Page read) {
     List<SignedRecord> hidden =
         read.entries().stream()
@@ -290,10 +284,8 @@ final class CommittedStream<T> implements ReadStream<T> {
     }
   }
 
-  /**
-   * Whether the store is only busy, cannot write at the moment, or is restarting in another process
-   * of the cluster.
-   */
+  /// Whether the store is only busy, cannot write at the moment, or is restarting in another
+  /// process of the cluster.
   private static boolean isTransient(Throwable failure) {
     Refusal refusal = Refusal.of(failure);
     return refusal == Refusal.OVERLOADED

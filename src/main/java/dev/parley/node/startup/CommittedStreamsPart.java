@@ -10,10 +10,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The open streams of {@link Parley#committed}. They close after the servers and before the store,
- * so that their readers get every acknowledged message.
- */
+/// The open streams of [Parley#committed]. They close after the servers and before the store, so
+/// that their readers get every acknowledged message.
 public final class CommittedStreamsPart implements NodePart {
 
   private final Vertx vertx;

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Runs the servers of a node's extensions. */
+/// Runs the servers of a node's extensions.
 public final class ExtensionsPart implements NodePart {
 
   private final Vertx vertx;

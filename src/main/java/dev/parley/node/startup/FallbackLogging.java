@@ -11,11 +11,9 @@ import ch.qos.logback.classic.util.DefaultJoranConfigurator;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
 
-/**
- * Logs warnings to standard error in programs that use the Logback of the fat jar and don't
- * configure it. Logback's own fallback would print every detail of Netty. Only the fat jar
- * registers this class as a service; the library does not.
- */
+/// Logs warnings to standard error in programs that use the Logback of the fat jar and don't
+/// configure it. Logback's own fallback would print every detail of Netty. Only the fat jar
+/// registers this class as a service; the library does not.
 @ConfiguratorRank(ConfiguratorRank.FALLBACK + 1)
 public final class FallbackLogging extends ContextAwareBase implements Configurator {
 

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the HTTP server and keeps its certificates, if the process has the role http. */
+/// Runs the HTTP server and keeps its certificates, if the process has the role http.
 public final class HttpPart implements NodePart {
 
   private static final Logger LOG = LoggerFactory.getLogger(HttpPart.class);
@@ -121,14 +121,12 @@ public final class HttpPart implements NodePart {
     return service == null ? -1 : service.httpsPort();
   }
 
-  /** Completes when the first certificate is available. Requires an HTTPS port. */
+  /// Completes when the first certificate is available. Requires an HTTPS port.
   public Future<Void> certified() {
     return requireNonNull(api).certificates().first();
   }
 
-  /**
-   * Succeeds when the node's current URL works, and so may replace the previously published one.
-   */
+  /// Succeeds when the node's current URL works, and so may replace the previously published one.
   Future<Void> urlWorks() {
     return formerUrls.replaced();
   }
@@ -144,14 +142,14 @@ public final class HttpPart implements NodePart {
     return api == null ? null : api.operatorCode();
   }
 
-  /** Tells a load balancer that the node is ready, as soon as it has caught up with its peers. */
+  /// Tells a load balancer that the node is ready, as soon as it has caught up with its peers.
   void becomeReady() {
     if (service != null && requireNonNull(api).readiness().isCatchingUp()) {
       p2p.caughtUp().onSuccess(_ -> requireNonNull(api).readiness().caughtUp());
     }
   }
 
-  /** Tells a load balancer that the node stops, and gives it time to notice. */
+  /// Tells a load balancer that the node stops, and gives it time to notice.
   public Future<Void> drain() {
     return service == null
         ? Future.succeededFuture()
@@ -195,11 +193,9 @@ public final class HttpPart implements NodePart {
         });
   }
 
-  /**
-   * Returns the file for the operator appointed by the one-time code; null disables the code. A
-   * private node has none, and in a cluster only the store process does, or each process would
-   * appoint its own operator.
-   */
+  /// Returns the file for the operator appointed by the one-time code; null disables the code. A
+  /// private node has none, and in a cluster only the store process does, or each process would
+  /// appoint its own operator.
   private @Nullable Path operatorFile() {
     if (store.membership().isPrivate()) {
       return null;
@@ -236,10 +232,8 @@ public final class HttpPart implements NodePart {
         failure);
   }
 
-  /**
-   * Saves the node's URL for CLI commands. Without its own port, that is where the application has
-   * mounted the API, or where the other processes of the cluster serve it.
-   */
+  /// Saves the node's URL for CLI commands. Without its own port, that is where the application has
+  /// mounted the API, or where the other processes of the cluster serve it.
   private @Nullable Void writeUrl() {
     URI url = options.membership().url();
     if (options.roles().contains(NodeRole.HTTP) && options.http().listens()) {
@@ -250,7 +244,7 @@ public final class HttpPart implements NodePart {
     return null;
   }
 
-  /** Starts the certificate management for the HTTPS port, which is already listening. */
+  /// Starts the certificate management for the HTTPS port, which is already listening.
   private Future<?> keepCertificates(Closers closers) {
     HttpsOptions https = options.http().https();
     if (httpsPort() <= 0) {
@@ -267,10 +261,8 @@ public final class HttpPart implements NodePart {
     return closers.deploy(vertx, certificates);
   }
 
-  /**
-   * Serves this process's extension, certificate and push warnings on the event bus, for health
-   * checks.
-   */
+  /// Serves this process's extension, certificate and push warnings on the event bus, for health
+  /// checks.
   private Future<Void> answerWarnings() {
     if (options.extensions().isEmpty() && service == null) {
       return Future.succeededFuture();

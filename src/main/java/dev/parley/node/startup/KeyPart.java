@@ -20,10 +20,10 @@ import io.vertx.core.shareddata.LocalMap;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the data directory, and reads or creates the node's key. */
+/// Checks the data directory, and reads or creates the node's key.
 public final class KeyPart implements NodePart {
 
-  /** The name of a local map whose keys are the data directories of running stores. */
+  /// The name of a local map whose keys are the data directories of running stores.
   private static final String DIRECTORIES = "dev.parley.directories";
 
   private final Vertx vertx;
@@ -66,7 +66,7 @@ public final class KeyPart implements NodePart {
     return null;
   }
 
-  /** Rejects a second store on the directory, before both race to create the node's files. */
+  /// Rejects a second store on the directory, before both race to create the node's files.
   private void claimDirectory(Closers closers) throws IOException {
     LocalMap<String, Boolean> claimed = vertx.sharedData().getLocalMap(DIRECTORIES);
     String directory = options.data().toRealPath().toString();
@@ -77,7 +77,7 @@ public final class KeyPart implements NodePart {
     closers.add(() -> Future.succeededFuture(claimed.remove(directory)));
   }
 
-  /** Whether the node has run before, but its database is gone. */
+  /// Whether the node has run before, but its database is gone.
   boolean hasLostRecords() {
     return hasLostRecords;
   }
@@ -90,7 +90,7 @@ public final class KeyPart implements NodePart {
     return signingKey;
   }
 
-  /** The address of the {@link OperatorKey}, which only a process that serves HTTP needs. */
+  /// The address of the [OperatorKey], which only a process that serves HTTP needs.
   Address operator() {
     return operator;
   }

@@ -15,12 +15,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Mirrors the node's meters into the registry of the host application, if it has given one.
- *
- * <p>The node keeps a registry of its own, because its health checks need cumulative counters,
- * which the host's registry may filter out or reset at each step.
- */
+/// Mirrors the node's meters into the registry of the host application, if it has given one.
+///
+/// The node keeps a registry of its own, because its health checks need cumulative counters, which
+/// the host's registry may filter out or reset at each step.
 final class MetricsPart implements NodePart {
 
   private final MeterRegistry own;
@@ -44,7 +42,7 @@ final class MetricsPart implements NodePart {
     return Future.succeededFuture();
   }
 
-  /** Mirrors one of the node's meters. JVM meters are left to the host application. */
+  /// Mirrors one of the node's meters. JVM meters are left to the host application.
   private synchronized void add(Meter meter) {
     if (!closed && meter.getId().getName().startsWith("parley.")) {
       mirrors.put(meter.getId(), mirror(meter));

@@ -36,18 +36,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The documentation table of all metrics, with descriptions and labels. It is built by scraping the
- * metrics of a dummy node with one peer.
- */
+/// The documentation table of all metrics, with descriptions and labels. It is built by scraping
+/// the metrics of a dummy node with one peer.
 public final class MetricsSection implements GeneratedSection {
 
   private static final Pattern HELP = Pattern.compile("# HELP (\\S+) (.*)");
   private static final Pattern LABEL = Pattern.compile("([a-z]+)=\"([^\"]*)\"");
 
-  /**
-   * The maximum number of label values to list. Labels with more are documented on their own pages.
-   */
+  /// The maximum number of label values to list. Labels with more are documented on their own
+  /// pages.
   private static final int LISTED_VALUES = 4;
 
   private final StringBuilder markdown =

@@ -2,12 +2,10 @@ package dev.parley.node.startup;
 
 import io.vertx.core.Future;
 
-/**
- * Something that starts and stops with a node. A part sets its fields while it starts and never
- * afterwards, so later parts and any thread that has seen the node start may read them.
- */
+/// Something that starts and stops with a node. A part sets its fields while it starts and never
+/// afterwards, so later parts and any thread that has seen the node start may read them.
 interface NodePart {
 
-  /** Starts the part, and registers each resource with {@code closers} as soon as it is open. */
+  /// Starts the part, and registers each resource with `closers` as soon as it is open.
   Future<?> start(Closers closers);
 }

@@ -10,9 +10,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Wires the parts of a node together. A part whose role the process does not have starts nothing.
- */
+/// Wires the parts of a node together. A part whose role the process does not have starts nothing.
 public record NodeParts(
     NodeOptions options,
     KeyPart key,
@@ -48,10 +46,8 @@ public record NodeParts(
         new AnnouncementPart(vertx, options, store, p2p, http));
   }
 
-  /**
-   * Returns the parts in startup order. Shutdown reverses it, so input stops before the writer is
-   * drained.
-   */
+  /// Returns the parts in startup order. Shutdown reverses it, so input stops before the writer is
+  /// drained.
   public List<NodePart> inStartOrder() {
     return List.of(key, metrics, store, streams, p2p, extensions, http, announcement);
   }

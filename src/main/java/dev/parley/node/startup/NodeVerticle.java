@@ -5,7 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
 
-/** Starts the parts of a node in order, and closes them in reverse, also if one fails to start. */
+/// Starts the parts of a node in order, and closes them in reverse, also if one fails to start.
 public final class NodeVerticle extends VerticleBase {
 
   private final List<NodePart> parts;

@@ -19,7 +19,7 @@ import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Wires an open or local node: everybody may use it who is not blocked. */
+/// Wires an open or local node: everybody may use it who is not blocked.
 final class OpenAccessWiring extends AccessWiring {
 
   private final Operators operators;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs a warning when the process has almost reached its limit of open files. */
+/// Logs a warning when the process has almost reached its limit of open files.
 final class OpenFilesWatch {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenFilesWatch.class);
@@ -24,7 +24,7 @@ final class OpenFilesWatch {
     this.open = open;
   }
 
-  /** Monitors the number of open files until the current verticle is undeployed. */
+  /// Monitors the number of open files until the current verticle is undeployed.
   static void start(Vertx vertx, LongSupplier limit, LongSupplier open) {
     OpenFilesWatch watch = new OpenFilesWatch(limit, open);
     vertx.setPeriodic(

@@ -22,7 +22,7 @@ import java.time.InstantSource;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Wires the endpoints for operators, and keeps the state that their event loops share. */
+/// Wires the endpoints for operators, and keeps the state that their event loops share.
 final class OperatorWiring {
 
   private final Vertx vertx;
@@ -34,7 +34,7 @@ final class OperatorWiring {
   private final OperatorAccess access;
   private final LogLevel logLevel;
 
-  /** Blocks on disk I/O. */
+  /// Blocks on disk I/O.
   OperatorWiring(
       Vertx vertx,
       ApiOptions api,
@@ -64,9 +64,7 @@ final class OperatorWiring {
     return logLevel;
   }
 
-  /**
-   * @param disconnect ends the streams and subscriptions of a user who was blocked
-   */
+  /// @param disconnect ends the streams and subscriptions of a user who was blocked
   void addTo(
       Handlers handlers,
       ReaderClient reader,

@@ -18,7 +18,7 @@ import java.net.URI;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the {@link P2pVerticle}, if the process has the role p2p. */
+/// Runs the [P2pVerticle], if the process has the role p2p.
 public final class P2pPart implements NodePart {
 
   private final Vertx vertx;
@@ -67,12 +67,12 @@ public final class P2pPart implements NodePart {
         CannotStartException.Reason.OTHER, "cannot start the role p2p: " + text, failure);
   }
 
-  /** Publishes the node's public URL to peers; null if this process does not know it. */
+  /// Publishes the node's public URL to peers; null if this process does not know it.
   void announce(@Nullable URI found) {
     url.complete(found);
   }
 
-  /** The addresses for peers, each with the peer id. */
+  /// The addresses for peers, each with the peer id.
   public List<Multiaddr> reachable() {
     return verticle == null ? List.of() : verticle.reachable();
   }
@@ -81,7 +81,7 @@ public final class P2pPart implements NodePart {
     return verticle == null ? PeerAcceptor.NONE : verticle.webSocketPeers();
   }
 
-  /** Gracefully disconnects the peers that are connected through the HTTP port. */
+  /// Gracefully disconnects the peers that are connected through the HTTP port.
   Future<Void> closeWebSockets() {
     return verticle == null ? Future.succeededFuture() : verticle.webSocketPeers().close();
   }

@@ -25,7 +25,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Wires a node of a private network: its roster says who may use it, and who its siblings are. */
+/// Wires a node of a private network: its roster says who may use it, and who its siblings are.
 final class PrivateAccessWiring extends AccessWiring {
 
   private final ApiOptions api;

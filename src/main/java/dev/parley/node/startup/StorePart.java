@@ -32,10 +32,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Determines the access mode, and runs the database, file storage and backups. A process without
- * the store role gets the access mode from the process that has it.
- */
+/// Determines the access mode, and runs the database, file storage and backups. A process without
+/// the store role gets the access mode from the process that has it.
 public final class StorePart implements NodePart {
 
   private static final Logger LOG = LoggerFactory.getLogger(StorePart.class);
@@ -47,7 +45,7 @@ public final class StorePart implements NodePart {
   private final KeyPart key;
   private NodeMembership membership = NodeMembership.LOCAL;
 
-  /** The store and the membership verticle exist only with the role store. */
+  /// The store and the membership verticle exist only with the role store.
   private @Nullable Store store;
 
   private @Nullable MembershipVerticle founder;
@@ -122,7 +120,7 @@ public final class StorePart implements NodePart {
         .compose(_ -> closers.deploy(vertx, requireNonNull(founder)));
   }
 
-  /** Fails if another store has the same key: each would get only half of the records. */
+  /// Fails if another store has the same key: each would get only half of the records.
   private Future<Void> requireNoOtherStore() {
     DeliveryOptions soon = new DeliveryOptions().setSendTimeout(PROBE_MS);
     return vertx
@@ -181,7 +179,7 @@ public final class StorePart implements NodePart {
     return null;
   }
 
-  /** Waits for the access mode from the cluster's store process, before any port is opened. */
+  /// Waits for the access mode from the cluster's store process, before any port is opened.
   private Future<?> follow(Closers closers) {
     MembershipClient client = new MembershipClient(key.node());
     return client

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/** A store without verticles, for one thread that may block: for simulations and tools. */
+/// A store without verticles, for one thread that may block: for simulations and tools.
 public final class InlineStore implements AutoCloseable {
 
   private final Store store;
@@ -49,10 +49,10 @@ public final class InlineStore implements AutoCloseable {
     this.time = time;
   }
 
-  /** The outcome of each record, and the records that changed the store. */
+  /// The outcome of each record, and the records that changed the store.
   public record Applied(List<Outcome> outcomes, List<SignedRecord> committed) {}
 
-  /** Applies records in order, in one write. */
+  /// Applies records in order, in one write.
   public Applied apply(List<? extends SignedRecord> records, Source source) {
     List<Outcome> outcomes = new ArrayList<>(records.size());
     try {
@@ -71,23 +71,23 @@ public final class InlineStore implements AutoCloseable {
     }
   }
 
-  /** Sets the listener for changed files. It is called during a write, and must not write. */
+  /// Sets the listener for changed files. It is called during a write, and must not write.
   public void onFilesChanged(Consumer<FilesChanged> listener) {
     writes.onFilesChanged(listener);
   }
 
-  /** The ops that the next op of a group must name; empty if there is no such group. */
+  /// The ops that the next op of a group must name; empty if there is no such group.
   public List<Hash> heads(Hash chat) {
     GroupRow group = new GroupRows(store.database()).row(chat);
     return group == null ? List.of() : group.heads();
   }
 
-  /** The underlying database, for tests. */
+  /// The underlying database, for tests.
   Database database() {
     return store.database();
   }
 
-  /** Deletes at most {@code limit} expired records; returns how many. */
+  /// Deletes at most `limit` expired records; returns how many.
   public int expire(int limit) {
     try {
       return writes.expire(limit);
@@ -97,12 +97,12 @@ public final class InlineStore implements AutoCloseable {
     }
   }
 
-  /** Whether purged records wait for their deletion, or copies of them for a check. */
+  /// Whether purged records wait for their deletion, or copies of them for a check.
   public boolean isPurging() {
     return purger.isPending();
   }
 
-  /** Deletes or restores one slice of purged records. Returns those that it has restored. */
+  /// Deletes or restores one slice of purged records. Returns those that it has restored.
   public List<SignedRecord> purgeStep() {
     try {
       purger.deleteOldUndo();
@@ -117,17 +117,17 @@ public final class InlineStore implements AutoCloseable {
     }
   }
 
-  /** Compares the time with the clocks of peers. */
+  /// Compares the time with the clocks of peers.
   public void compareClocks(PeerClocks clocks) {
     time.compare(clocks);
   }
 
-  /** Runs a store query. The result has the type that the query's documentation specifies. */
+  /// Runs a store query. The result has the type that the query's documentation specifies.
   public <R> R answer(Query<R> query) {
     return query instanceof SyncQuery<?> ? sync.answer(query) : reads.answer(query);
   }
 
-  /** Closes the store without flushing, to simulate a crash. */
+  /// Closes the store without flushing, to simulate a crash.
   public void kill() {
     writes.close();
     store.kill();

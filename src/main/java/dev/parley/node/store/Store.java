@@ -56,7 +56,7 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The store of a node: the database, the Merkle trees, and the verticles that serve them. */
+/// The store of a node: the database, the Merkle trees, and the verticles that serve them.
 public final class Store implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Store.class);
@@ -111,16 +111,14 @@ public final class Store implements AutoCloseable {
     this.sync = new SyncReads(database, index, retention::cutoffMs, purged);
   }
 
-  /**
-   * Opens the database, loads the trees and restores the clock. Blocks on disk I/O.
-   *
-   * @throws StoreException if the directory cannot be used, with an explanation for the operator
-   */
+  /// Opens the database, loads the trees and restores the clock. Blocks on disk I/O.
+  ///
+  /// @throws StoreException if the directory cannot be used, with an explanation for the operator
   public static Store open(StoreOptions options, InstantSource time) {
     return open(options, time, System::nanoTime);
   }
 
-  /** Opens the store with an injected monotonic clock. */
+  /// Opens the store with an injected monotonic clock.
   public static Store open(StoreOptions options, InstantSource time, LongSupplier nanoTime) {
     Database database = Database.open(options, Column.LAYOUT);
     try {
@@ -148,7 +146,7 @@ public final class Store implements AutoCloseable {
         ClientQuotas.largestFile(roster.current(), options));
   }
 
-  /** Recovers records from a corrupt log, and logs warnings if some are missing. */
+  /// Recovers records from a corrupt log, and logs warnings if some are missing.
   private void recover() {
     LogRecovery recovery = database.recovery();
     try (RecordSalvage rescue = new RecordSalvage(database, index, recent)) {
@@ -169,7 +167,7 @@ public final class Store implements AutoCloseable {
     database.setRecordCount(counts.total());
   }
 
-  /** Sets the clock to the newest stored timestamp, ignoring those too far in the future. */
+  /// Sets the clock to the newest stored timestamp, ignoring those too far in the future.
   private void restoreClock() {
     long latest = Hlc.of(clock.nowMs() + Limits.MAX_DRIFT_MS, Hlc.MAX_LOGICAL);
     for (Domain domain : Domain.values()) {
@@ -185,27 +183,25 @@ public final class Store implements AutoCloseable {
     }
   }
 
-  /**
-   * Lets the store keep copies of purged records, so that a purge can be undone. Call it before the
-   * store is deployed.
-   *
-   * @param signatures verifies a record before it is stored again
-   */
+  /// Lets the store keep copies of purged records, so that a purge can be undone. Call it before
+  /// the store is deployed.
+  ///
+  /// @param signatures verifies a record before it is stored again
   public void keepPurged(UndoFiles files, Predicate<SignedRecord> signatures) {
     undo = new Purger.Undo(files, signatures);
   }
 
-  /** The files whose purge can be undone. */
+  /// The files whose purge can be undone.
   public @Nullable PurgedFiles purgedFiles() {
     return undo == null ? null : new PurgedFiles(undo.files());
   }
 
-  /** Whether no record is known to be lost or unreadable, and no purge is under way. */
+  /// Whether no record is known to be lost or unreadable, and no purge is under way.
   public boolean isSettled() {
     return database.damage().isSound() && !purged.isHiding();
   }
 
-  /** Deploys the writer and the readers. */
+  /// Deploys the writer and the readers.
   public Future<Void> deploy(Vertx vertx, Addresses addresses) {
     WriterVerticle writer =
         new WriterVerticle(options, addresses, database, writes(), undo, queued, health);
@@ -233,7 +229,7 @@ public final class Store implements AutoCloseable {
         .mapEmpty();
   }
 
-  /** The store for one thread, without verticles; the caller closes it instead of this store. */
+  /// The store for one thread, without verticles; the caller closes it instead of this store.
   public InlineStore inline() {
     return new InlineStore(this, writes(), undo, reads, sync, expiryClock);
   }
@@ -242,13 +238,13 @@ public final class Store implements AutoCloseable {
     return new RecordWrites(database, index, recent, clock, retention, roster, purged);
   }
 
-  /** Undeploys the verticles, after the writer has finished accepted records. */
+  /// Undeploys the verticles, after the writer has finished accepted records.
   public Future<Void> undeploy(Vertx vertx) {
     Future<Void> silent = clocks == null ? Future.succeededFuture() : clocks.unregister();
     return silent.compose(_ -> undeploy(vertx, deployments));
   }
 
-  /** Undeploys in reverse order. */
+  /// Undeploys in reverse order.
   public static Future<Void> undeploy(Vertx vertx, List<String> deployments) {
     List<Future<Void>> undeployed = new ArrayList<>();
     for (int i = deployments.size() - 1; i >= 0; i--) {
@@ -258,23 +254,21 @@ public final class Store implements AutoCloseable {
     return Future.join(undeployed).mapEmpty();
   }
 
-  /**
-   * Repairs the records of a node that is not running.
-   *
-   * @param always repair even without damage, to create all indexes again
-   * @param out receives a report
-   * @return whether a new database was built
-   */
+  /// Repairs the records of a node that is not running.
+  ///
+  /// @param always repair even without damage, to create all indexes again
+  /// @param out receives a report
+  /// @return whether a new database was built
   public static boolean repair(StoreOptions options, boolean always, Consumer<String> out) {
     return Repair.database(options, Column.LAYOUT, RecordSalvage::new, always, out);
   }
 
-  /** The node's clock, which assigns timestamps to local records. */
+  /// The node's clock, which assigns timestamps to local records.
   public HybridClock clock() {
     return clock;
   }
 
-  /** Records that records are missing: the node has run before, but its database is empty. */
+  /// Records that records are missing: the node has run before, but its database is empty.
   public void markRecordsMissing() {
     database.damage().setMissing(0);
   }
@@ -299,11 +293,9 @@ public final class Store implements AutoCloseable {
     return counts;
   }
 
-  /**
-   * Compacts all tables of a store that is not deployed. Blocks.
-   *
-   * @param percent receives the progress
-   */
+  /// Compacts all tables of a store that is not deployed. Blocks.
+  ///
+  /// @param percent receives the progress
   public void compact(IntConsumer percent) {
     try {
       ReclaimableSpace.freeAll(database, () -> false, percent);

@@ -26,13 +26,11 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Statistics of a database, for commands.
- *
- * @param stats its statistics
- * @param roots the Merkle root of each domain whose records can be read
- * @param tableBytes the size on disk of each column family
- */
+/// Statistics of a database, for commands.
+///
+/// @param stats its statistics
+/// @param roots the Merkle root of each domain whose records can be read
+/// @param tableBytes the size on disk of each column family
 public record StoreInspection(
     StoreStats stats, Map<Domain, Bytes> roots, Map<String, Long> tableBytes) {
 
@@ -40,7 +38,7 @@ public record StoreInspection(
 
   private static final String TABLES = "rocksdb.live-sst-files-size";
 
-  /** Inspects a snapshot of the database, also while the node is running. */
+  /// Inspects a snapshot of the database, also while the node is running.
   public static StoreInspection of(StoreOptions options) {
     try (Database database = Database.openReadOnly(options, Column.LAYOUT)) {
       SyncIndex.ReadOnly index = SyncIndex.read(database);
@@ -60,7 +58,7 @@ public record StoreInspection(
     }
   }
 
-  /** Lists the live files in a snapshot of the database, in the order of their refs. */
+  /// Lists the live files in a snapshot of the database, in the order of their refs.
   public static void liveFiles(StoreOptions options, Consumer<LiveFile> each) {
     try (Database database = Database.openReadOnly(options, Column.LAYOUT)) {
       FileReads files = new FileReads(database, new PurgeFilter(database));

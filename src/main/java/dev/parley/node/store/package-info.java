@@ -1,8 +1,6 @@
-/**
- * Persists records in RocksDB. A single {@link WriterVerticle} commits all writes, and several
- * {@link ReaderVerticle}s answer queries, so no event loop touches the disk. {@link
- * dev.parley.node.store.rows.MessageKeys} describes the key layout of messages.
- */
+/// Persists records in RocksDB. A single [WriterVerticle] commits all writes, and several
+/// [ReaderVerticle]s answer queries, so no event loop touches the disk.
+/// [dev.parley.node.store.rows.MessageKeys] describes the key layout of messages.
 @NullMarked
 package dev.parley.node.store;
 

@@ -7,16 +7,14 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Stores many records in chunks, so that the writer serves others in between. While one chunk is
- * written, the signatures of the next are verified.
- */
+/// Stores many records in chunks, so that the writer serves others in between. While one chunk is
+/// written, the signatures of the next are verified.
 final class ChunkedStore implements RequestWindow.Source {
 
-  /** Records per chunk: tens of milliseconds for the writer, and a small part of its queue. */
+  /// Records per chunk: tens of milliseconds for the writer, and a small part of its queue.
   private static final int CHUNK = 1_024;
 
-  /** A chunk also ends at this size, since its records take more memory when they are decoded. */
+  /// A chunk also ends at this size, since its records take more memory when they are decoded.
   private static final int CHUNK_BYTES = 1 << 20;
 
   private static final int MAX_IN_FLIGHT = 2;
@@ -36,11 +34,9 @@ final class ChunkedStore implements RequestWindow.Source {
     this.listener = listener;
   }
 
-  /**
-   * Stores records in chunks, and stops at the first chunk with a forged one.
-   *
-   * @param listener receives the result of each chunk
-   */
+  /// Stores records in chunks, and stops at the first chunk with a forged one.
+  ///
+  /// @param listener receives the result of each chunk
   static Future<Stored> store(
       Replica replica, Domain domain, List<byte[]> records, Consumer<Stored> listener) {
     ChunkedStore chunks = new ChunkedStore(replica, domain, records, listener);

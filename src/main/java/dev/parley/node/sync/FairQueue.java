@@ -12,11 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * Round-robin queue of the tasks of all peers: a peer with many expensive requests delays only
- * itself. Its length is bounded, since a peer has a few streams with two requests each. Confined to
- * one event loop.
- */
+/// Round-robin queue of the tasks of all peers: a peer with many expensive requests delays only
+/// itself. Its length is bounded, since a peer has a few streams with two requests each. Confined
+/// to one event loop.
 final class FairQueue {
 
   private record Task(Object owner, Runnable start) {}
@@ -30,11 +28,9 @@ final class FairQueue {
     this.maxRunning = maxRunning;
   }
 
-  /**
-   * Runs the task when it is the peer's turn.
-   *
-   * @param owner who may cancel it
-   */
+  /// Runs the task when it is the peer's turn.
+  ///
+  /// @param owner who may cancel it
   <T> Future<T> run(PeerId peer, Object owner, Supplier<Future<T>> task) {
     Promise<T> promise = Promise.promise();
     waiting
@@ -44,7 +40,7 @@ final class FairQueue {
     return promise.future();
   }
 
-  /** Removes the waiting tasks of an owner. Their futures never complete. */
+  /// Removes the waiting tasks of an owner. Their futures never complete.
   void cancel(PeerId peer, Object owner) {
     Deque<Task> ofPeer = waiting.get(peer);
     if (ofPeer != null && ofPeer.removeIf(task -> task.owner().equals(owner)) && ofPeer.isEmpty()) {
@@ -52,10 +48,8 @@ final class FairQueue {
     }
   }
 
-  /**
-   * Starts queued tasks in a loop, since recursion could overflow the stack if they complete
-   * synchronously.
-   */
+  /// Starts queued tasks in a loop, since recursion could overflow the stack if they complete
+  /// synchronously.
   private void startNext() {
     if (starting) {
       return;

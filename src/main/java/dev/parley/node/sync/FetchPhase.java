@@ -10,7 +10,7 @@ import io.vertx.core.Future;
 import java.util.Arrays;
 import java.util.List;
 
-/** Fetches the records that are missing here, by short key. */
+/// Fetches the records that are missing here, by short key.
 final class FetchPhase implements RequestWindow.Source {
 
   private static final long[] NONE = {};
@@ -21,7 +21,7 @@ final class FetchPhase implements RequestWindow.Source {
   private final TwoInFlight storing = new TwoInFlight();
   private int taken;
 
-  /** The outstanding short keys, and the ranges that may still contain their records. */
+  /// The outstanding short keys, and the ranges that may still contain their records.
   private long[] requested = NONE;
 
   @LateInit private List<Range> unsearched;

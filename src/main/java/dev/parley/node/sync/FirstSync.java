@@ -7,23 +7,19 @@ import io.vertx.core.Promise;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides when a node that has started has caught up enough to serve. It does not wait for equal
- * records, which nodes under load may never have. It always ends, so that nodes which cannot reach
- * each other do not all stay out of service.
- */
+/// Decides when a node that has started has caught up enough to serve. It does not wait for equal
+/// records, which nodes under load may never have. It always ends, so that nodes which cannot reach
+/// each other do not all stay out of service.
 final class FirstSync {
 
-  /** The idle timeout of the initial sync: it ends if no peer delivers records for this long. */
+  /// The idle timeout of the initial sync: it ends if no peer delivers records for this long.
   static final long QUIET_MILLIS = 10_000;
 
-  /**
-   * The idle timeout after the first sync session has finished, while the node waits for a later
-   * one.
-   */
+  /// The idle timeout after the first sync session has finished, while the node waits for a later
+  /// one.
   static final long QUIET_AFTER_SESSION_MILLIS = 30_000;
 
-  /** The overall deadline of the initial sync, since a hostile peer could send records forever. */
+  /// The overall deadline of the initial sync, since a hostile peer could send records forever.
   static final long MAX_MILLIS = 300_000;
 
   private static final long TICK_MILLIS = 500;
@@ -32,17 +28,16 @@ final class FirstSync {
   private final Promise<Void> done = Promise.promise();
   private long activeAt;
 
-  /** When the first session finished; null until then. */
+  /// When the first session finished; null until then.
   private @Nullable Long connectedAt;
 
   FirstSync(Loop loop) {
     this.loop = loop;
   }
 
-  /**
-   * Notes that a session has fetched all that a peer had. Sync leaves the newest records to gossip,
-   * which this node has missed before it was connected. So only a later session covers everything.
-   */
+  /// Notes that a session has fetched all that a peer had. Sync leaves the newest records to
+  /// gossip, which this node has missed before it was connected. So only a later session covers
+  /// everything.
   void sessionFinished(long durationMillis) {
     if (connectedAt == null) {
       connectedAt = loop.now();
@@ -52,7 +47,7 @@ final class FirstSync {
     }
   }
 
-  /** Waits until the initial sync has finished or timed out. Call it once. */
+  /// Waits until the initial sync has finished or timed out. Call it once.
   Future<Void> await(BooleanSupplier isFetching) {
     long startedAt = loop.now();
     activeAt = startedAt;

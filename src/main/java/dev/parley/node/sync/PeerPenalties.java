@@ -7,17 +7,17 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts the offences of peers that sent forged records, and bans them after too many. */
+/// Counts the offences of peers that sent forged records, and bans them after too many.
 final class PeerPenalties {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerPenalties.class);
 
   private static final int MAX_PEERS = 4_096;
 
-  /** Added to the gossip score for each offence; a negative score excludes from the mesh. */
+  /// Added to the gossip score for each offence; a negative score excludes from the mesh.
   private static final double SCORE = -20;
 
-  /** A peer is banned after this many batches with forged records. */
+  /// A peer is banned after this many batches with forged records.
   static final int MAX_OFFENCES = 3;
 
   static final long BAN_MILLIS = 3_600_000;

@@ -12,22 +12,18 @@ import io.vertx.core.Promise;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/**
- * A per-peer view of the replica, which accounts the peer's records and throttles it above its
- * bandwidth limit.
- *
- * @param isPush whether the peer pushes the records. Pushes never wait, since that would delay
- *     those of other peers
- * @param isUnlimited whether the peer is currently exempt from the limit
- */
+/// A per-peer view of the replica, which accounts the peer's records and throttles it above its
+/// bandwidth limit.
+///
+/// @param isPush whether the peer pushes the records. Pushes never wait, since that would delay
+///   those of other peers
+/// @param isUnlimited whether the peer is currently exempt from the limit
 record PeerReplica(
     Replica replica, Loop loop, String peer, boolean isPush, BooleanSupplier isUnlimited)
     implements Replica {
 
-  /**
-   * The longest wait for a peer's rate limit, during which records stay in memory. Beyond it they
-   * are rejected, and a later session fetches them again.
-   */
+  /// The longest wait for a peer's rate limit, during which records stay in memory. Beyond it they
+  /// are rejected, and a later session fetches them again.
   private static final long MAX_WAIT_MILLIS = 20_000;
 
   @Override

@@ -13,15 +13,13 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The anti-entropy sync state of one connected peer. */
+/// The anti-entropy sync state of one connected peer.
 final class PeerSync {
 
-  /**
-   * @param failure why the last session failed in this domain
-   * @param failures how many sessions in a row have failed in it
-   * @param stalledSessions in how many sessions in a row the peer has not fetched what it is
-   *     missing
-   */
+  /// @param failure why the last session failed in this domain
+  /// @param failures how many sessions in a row have failed in it
+  /// @param stalledSessions in how many sessions in a row the peer has not fetched what it is
+  ///   missing
   private record Compared(
       long equalAt,
       long missingHere,
@@ -40,10 +38,8 @@ final class PeerSync {
   private static final long FIRST_DELAY_MILLIS = 20;
   private static final Backoff AFTER_FAILURE = new Backoff(1_000, 32_000);
 
-  /**
-   * The number of consecutive failed sessions that indicates a persistent problem, rather than a
-   * peer's restart.
-   */
+  /// The number of consecutive failed sessions that indicates a persistent problem, rather than a
+  /// peer's restart.
   private static final int LASTING_FAILURES = 3;
 
   private static final int STALLED_SESSIONS_BEFORE_PUSH = 6;
@@ -51,13 +47,13 @@ final class PeerSync {
   private final PeerId peer;
   private final Map<Domain, Compared> domains = new EnumMap<>(Domain.class);
 
-  /** The domains that the peer has, as far as this node knows. */
+  /// The domains that the peer has, as far as this node knows.
   private final Set<Domain> shared = EnumSet.allOf(Domain.class);
 
   private final long connectedAt;
   private final boolean dialled;
 
-  /** The offset of the peer's clock from the loop's monotonic clock. */
+  /// The offset of the peer's clock from the loop's monotonic clock.
   private @Nullable Long clockOffset;
 
   private String lastSession = "";
@@ -68,9 +64,7 @@ final class PeerSync {
   private boolean urgentScheduled;
   private boolean caughtUp;
 
-  /**
-   * @param dialled whether this node chose the peer
-   */
+  /// @param dialled whether this node chose the peer
   PeerSync(PeerId peer, long connectedAt, boolean dialled) {
     this.connectedAt = connectedAt;
     this.peer = peer;
@@ -81,9 +75,7 @@ final class PeerSync {
     return peer;
   }
 
-  /**
-   * @param failure null if the comparison succeeded
-   */
+  /// @param failure null if the comparison succeeded
   void compared(SyncReport report, @Nullable Throwable failure, long wallClock) {
     shared.add(report.domain());
     Compared before = last(report.domain());
@@ -106,7 +98,7 @@ final class PeerSync {
             waiting ? Math.min(before.stalledSessions() + 1, STALLED_SESSIONS_BEFORE_PUSH) : 0));
   }
 
-  /** Notes that the peer does not have a domain, so there is nothing to compare in it. */
+  /// Notes that the peer does not have a domain, so there is nothing to compare in it.
   void lacks(Domain domain) {
     shared.remove(domain);
     domains.remove(domain);
@@ -116,41 +108,35 @@ final class PeerSync {
     return domains.getOrDefault(domain, Compared.NEVER);
   }
 
-  /**
-   * Whether to push records, because the peer does not pull them: it never initiates sync, or is
-   * busy with others.
-   */
+  /// Whether to push records, because the peer does not pull them: it never initiates sync, or is
+  /// busy with others.
   boolean needsPush(Domain domain) {
     return last(domain).stalledSessions() == STALLED_SESSIONS_BEFORE_PUSH;
   }
 
-  /**
-   * Whether the connection is outbound. Inbound peers are less trusted, since anybody can dial a
-   * node.
-   */
+  /// Whether the connection is outbound. Inbound peers are less trusted, since anybody can dial a
+  /// node.
   boolean isDialled() {
     return dialled;
   }
 
-  /** Whether the last session failed in this domain. */
+  /// Whether the last session failed in this domain.
   boolean hasFailed(Domain domain) {
     return last(domain).failure() != null;
   }
 
-  /** Why the last sessions all failed in this domain; null if one of them did not. */
+  /// Why the last sessions all failed in this domain; null if one of them did not.
   @Nullable Throwable lastingFailure(Domain domain) {
     return last(domain).failures() == LASTING_FAILURES ? last(domain).failure() : null;
   }
 
-  /** Records the time that the peer has reported. */
+  /// Records the time that the peer has reported.
   void clock(long peerMs, long loopNow) {
     clockOffset = peerMs - loopNow;
   }
 
-  /**
-   * Returns the peers' clock offsets, preferring outbound peers. They are kept relative to the
-   * monotonic clock, since the wall clock may have been adjusted.
-   */
+  /// Returns the peers' clock offsets, preferring outbound peers. They are kept relative to the
+  /// monotonic clock, since the wall clock may have been adjusted.
   static PeerClocks clocks(Collection<PeerSync> peers, long loopNow, long wallClock) {
     List<PeerSync> chosen = peers.stream().filter(peer -> peer.dialled).toList();
     Collection<PeerSync> counted = chosen.isEmpty() ? peers : chosen;
@@ -162,7 +148,7 @@ final class PeerSync {
             .toList());
   }
 
-  /** Returns how far the peer's clock is ahead of {@code wallClock}. */
+  /// Returns how far the peer's clock is ahead of `wallClock`.
   @Nullable Long clockAhead(long loopNow, long wallClock) {
     return clockOffset == null ? null : clockOffset + loopNow - wallClock;
   }
@@ -175,10 +161,8 @@ final class PeerSync {
     return lastSession;
   }
 
-  /**
-   * Whether another session should follow at once: this one brought records, or left fewer
-   * differences.
-   */
+  /// Whether another session should follow at once: this one brought records, or left fewer
+  /// differences.
   boolean isConverging(long stored, long left) {
     boolean converging = stored > 0 || left > 0 && left < differences;
     differences = left == 0 ? Long.MAX_VALUE : left;
@@ -186,12 +170,12 @@ final class PeerSync {
     return converging;
   }
 
-  /** The delay before the next urgent session, which doubles each time. */
+  /// The delay before the next urgent session, which doubles each time.
   long nextDelay(long maxMillis) {
     return new Backoff(FIRST_DELAY_MILLIS, maxMillis).delay(doublings++);
   }
 
-  /** Marks an urgent session as scheduled; false if one already was. */
+  /// Marks an urgent session as scheduled; false if one already was.
   boolean scheduleUrgent() {
     boolean first = !urgentScheduled;
     urgentScheduled = true;
@@ -202,7 +186,7 @@ final class PeerSync {
     urgentScheduled = false;
   }
 
-  /** Delays the next session; the delay doubles with each failure. */
+  /// Delays the next session; the delay doubles with each failure.
   void failed(long now) {
     retryAt = now + AFTER_FAILURE.delay(failures++);
   }
@@ -216,7 +200,7 @@ final class PeerSync {
     return connectedAt;
   }
 
-  /** Marks this node as caught up with the peer; false if it already was. */
+  /// Marks this node as caught up with the peer; false if it already was.
   boolean markCaughtUp() {
     boolean first = !caughtUp;
     caughtUp = true;
@@ -227,12 +211,12 @@ final class PeerSync {
     return now >= retryAt;
   }
 
-  /** Whether each domain that both nodes have was equal in some session. */
+  /// Whether each domain that both nodes have was equal in some session.
   boolean wasEqual() {
     return !shared.isEmpty() && shared.stream().allMatch(domain -> last(domain).equalAt() > 0);
   }
 
-  /** The state of each domain that both nodes have; empty until one of them was compared. */
+  /// The state of each domain that both nodes have; empty until one of them was compared.
   List<DomainState> states() {
     return domains.isEmpty() ? List.of() : shared.stream().map(this::state).toList();
   }

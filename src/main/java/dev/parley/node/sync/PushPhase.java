@@ -8,26 +8,22 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * Sends the records that the peer misses, while the next ones are read from the store. Sends
- * nothing to a peer that pulls them itself.
- */
+/// Sends the records that the peer misses, while the next ones are read from the store. Sends
+/// nothing to a peer that pulls them itself.
 final class PushPhase implements RequestWindow.Source {
 
-  /** The size of one push, large enough to keep the peer busy until the next arrives. */
+  /// The size of one push, large enough to keep the peer busy until the next arrives.
   static final int MAX_BYTES = 1 << 20;
 
-  /**
-   * The pipeline depth: the peer processes two pushes, one is in transit, and one is being read.
-   */
+  /// The pipeline depth: the peer processes two pushes, one is in transit, and one is being read.
   private static final int MAX_IN_FLIGHT = 4;
 
   private final SyncContext context;
 
-  /** The query for the next records in some ranges. */
+  /// The query for the next records in some ranges.
   private final Function<List<Range>, SyncQuery<SyncResponse.Records>> query;
 
-  /** The ranges whose records were not read yet. */
+  /// The ranges whose records were not read yet.
   private List<Range> unread;
 
   private PushPhase(
@@ -39,7 +35,7 @@ final class PushPhase implements RequestWindow.Source {
     this.unread = context.stats().needsPush() ? ranges : List.of();
   }
 
-  /** Pushes the records of some ranges that have these short keys. */
+  /// Pushes the records of some ranges that have these short keys.
   static Future<Void> ofKeys(SyncContext context, List<Range> ranges, long[] keys) {
     return RequestWindow.run(
         MAX_IN_FLIGHT,
@@ -50,7 +46,7 @@ final class PushPhase implements RequestWindow.Source {
                 new SyncQuery.ByShortKey(context.domain(), rest, context.salt(), keys, MAX_BYTES)));
   }
 
-  /** Pushes all records of a range, as far as the time allows. */
+  /// Pushes all records of a range, as far as the time allows.
   static Future<Void> ofRange(SyncContext context, Range range) {
     return RequestWindow.run(
         MAX_IN_FLIGHT,
@@ -88,7 +84,7 @@ final class PushPhase implements RequestWindow.Source {
         .recover(this::refused);
   }
 
-  /** Abandons a push that the peer cannot store, since a smaller one would fail too. */
+  /// Abandons a push that the peer cannot store, since a smaller one would fail too.
   private Future<Void> refused(Throwable failure) {
     if (!(failure instanceof Unavailable)) {
       return Future.failedFuture(failure);

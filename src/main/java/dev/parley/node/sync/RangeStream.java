@@ -13,23 +13,19 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Streams the records of a range from a peer, in the order of their positions. The next response is
- * requested while earlier ones are verified and stored.
- */
+/// Streams the records of a range from a peer, in the order of their positions. The next response
+/// is requested while earlier ones are verified and stored.
 final class RangeStream {
 
-  /**
-   * How many more records than announced are accepted, since the peer may get late ones meanwhile.
-   * The next session gets the rest, once the peer has announced it.
-   */
+  /// How many more records than announced are accepted, since the peer may get late ones meanwhile.
+  /// The next session gets the rest, once the peer has announced it.
   private static final int MAX_GROWTH = 65_536;
 
   private final SyncContext context;
   private final long announced;
   private final TwoInFlight storing = new TwoInFlight();
 
-  /** The remainder of the range, whose records have not arrived. */
+  /// The remainder of the range, whose records have not arrived.
   private Range rest;
 
   private long received;
@@ -41,7 +37,7 @@ final class RangeStream {
     this.rest = task.range();
   }
 
-  /** Streams one range after the other, until all have ended or it is time to stop. */
+  /// Streams one range after the other, until all have ended or it is time to stop.
   static RequestWindow.Source all(List<RangeStream> streams, BooleanSupplier stop) {
     Deque<RangeStream> left = new ArrayDeque<>(streams);
     return new RequestWindow.Source() {
@@ -60,7 +56,7 @@ final class RangeStream {
     };
   }
 
-  /** Returns a task for the remainder of a range whose streaming was stopped early. */
+  /// Returns a task for the remainder of a range whose streaming was stopped early.
   Optional<RangeTask> rest() {
     long missing = Math.max(1, announced - received);
     return ended
@@ -72,7 +68,7 @@ final class RangeStream {
     return context.channel().ask(new SyncRequest.Scan(context.domain(), rest)).map(this::received);
   }
 
-  /** Handles a page of streamed records. Completes when they are stored. */
+  /// Handles a page of streamed records. Completes when they are stored.
   private Future<Void> received(SyncResponse.Records answer) {
     List<byte[]> records = answer.records();
     if (records.isEmpty() && answer.more()) {

@@ -21,21 +21,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 
-/**
- * The initiator's side of sync for one domain. Compares the root of its Merkle tree with a peer's,
- * and descends into the ranges that differ, until each range is small enough for a sketch or one
- * node has nothing in it. Memory does not depend on the size of the store or of the difference. A
- * session that ends early loses nothing, since the next one finds the finished ranges equal.
- */
+/// The initiator's side of sync for one domain. Compares the root of its Merkle tree with a peer's,
+/// and descends into the ranges that differ, until each range is small enough for a sketch or one
+/// node has nothing in it. Memory does not depend on the size of the store or of the difference. A
+/// session that ends early loses nothing, since the next one finds the finished ranges equal.
 final class RangeSync {
 
-  /**
-   * The maximum number of retries of failed ranges in smaller parts, which recover the records
-   * around a corrupt block.
-   */
+  /// The maximum number of retries of failed ranges in smaller parts, which recover the records
+  /// around a corrupt block.
   static final int MAX_RETRIES = 256;
 
-  /** A range whose digest cannot be read is not split below this. */
+  /// A range whose digest cannot be read is not split below this.
   private static final long MIN_RETRIED_MILLIS = 1_000;
 
   private final Replica replica;
@@ -65,12 +61,12 @@ final class RangeSync {
     this.nonce = SyncRequest.Hello.newNonce(random);
   }
 
-  /** The result so far, also after a failure. */
+  /// The result so far, also after a failure.
   SyncReport report() {
     return stats.report();
   }
 
-  /** Reconciles the domain. If a range fails, the others are finished before the future fails. */
+  /// Reconciles the domain. If a range fails, the others are finished before the future fails.
   Future<SyncReport> run() {
     long cutoffMs = replica.cutoffMs(Domain.MESSAGES);
     Range kept = domain == Domain.FILES ? Range.ALL.since(replica.cutoffMs(domain)) : Range.ALL;
@@ -99,10 +95,8 @@ final class RangeSync {
         .recover(failure -> retry(all, failure));
   }
 
-  /**
-   * Clips the range to both nodes' file retention. Hello has only the message cutoff, so the file
-   * cutoff is requested lazily, when the digests differ.
-   */
+  /// Clips the range to both nodes' file retention. Hello has only the message cutoff, so the file
+  /// cutoff is requested lazily, when the digests differ.
   private Future<Void> withoutExpiredFiles(Range compared) {
     if (domain != Domain.FILES || tasks.isEmpty()) {
       return Future.succeededFuture();
@@ -166,7 +160,7 @@ final class RangeSync {
     return compare(batch, channel.ask(new SyncRequest.Digests(domain, ranges(batch))));
   }
 
-  /** Both nodes compute their digests at the same time. */
+  /// Both nodes compute their digests at the same time.
   private Future<Void> compare(List<RangeTask> batch, Future<SyncResponse.Digests> theirs) {
     return context
         .read(new SyncQuery.Digests(domain, ranges(batch)))
@@ -205,10 +199,8 @@ final class RangeSync {
     return PushPhase.ofRange(context, task.range()).onSuccess(_ -> stats.differs(0, task.own()));
   }
 
-  /**
-   * Isolates a failure by retrying a batch's ranges individually, and a single range in parts. A
-   * range that cannot be split is abandoned. Failures of more than one request end the comparison.
-   */
+  /// Isolates a failure by retrying a batch's ranges individually, and a single range in parts. A
+  /// range that cannot be split is abandoned. Failures of more than one request end the comparison.
   private Future<Void> retry(List<RangeTask> failed, Throwable failure) {
     if (!(failure instanceof Unavailable)) {
       return Future.failedFuture(failure);

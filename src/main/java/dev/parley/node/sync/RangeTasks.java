@@ -10,16 +10,14 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/**
- * The open tasks of a comparison. The newest range comes first, since users read it and older ones
- * expire sooner. That also makes the search depth-first, so few tasks are open at any time.
- */
+/// The open tasks of a comparison. The newest range comes first, since users read it and older ones
+/// expire sooner. That also makes the search depth-first, so few tasks are open at any time.
 final class RangeTasks {
 
-  /** Above this many tasks, ranges are split one at a time, which limits how many are added. */
+  /// Above this many tasks, ranges are split one at a time, which limits how many are added.
   private static final int MANY = 2_048;
 
-  /** The pending tasks, whose ranges do not overlap. */
+  /// The pending tasks, whose ranges do not overlap.
   private final NavigableSet<RangeTask> open =
       new TreeSet<>(Comparator.comparing((RangeTask task) -> task.range().from()).reversed());
 
@@ -31,7 +29,7 @@ final class RangeTasks {
     return open.isEmpty();
   }
 
-  /** Removes the newest task, and others of its kind that fit into the same request. */
+  /// Removes the newest task, and others of its kind that fit into the same request.
   List<RangeTask> take() {
     RangeTask first = open.pollFirst();
     List<RangeTask> batch = new ArrayList<>(List.of(first));
@@ -60,21 +58,19 @@ final class RangeTasks {
     };
   }
 
-  /**
-   * Whether a batch of tasks must end here. Streaming can be slow, so it never overtakes a newer
-   * range.
-   */
+  /// Whether a batch of tasks must end here. Streaming can be slow, so it never overtakes a newer
+  /// range.
   private static boolean endsBatch(Action batch, Action next, long records) {
     return batch == Action.STREAM && next != Action.STREAM
         || batch == Action.SKETCH && records > RangeTask.MAX_SKETCHED;
   }
 
-  /** Returns a lower bound on the records that this node is missing in the open ranges. */
+  /// Returns a lower bound on the records that this node is missing in the open ranges.
   long missing() {
     return open.stream().mapToLong(task -> Math.max(0, task.theirs() - task.own())).sum();
   }
 
-  /** Returns a lower bound on the records that the peer is missing in the open ranges. */
+  /// Returns a lower bound on the records that the peer is missing in the open ranges.
   long surplus() {
     return open.stream().mapToLong(task -> Math.max(0, task.own() - task.theirs())).sum();
   }

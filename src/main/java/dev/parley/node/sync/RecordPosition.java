@@ -11,17 +11,15 @@ import dev.parley.protocol.sync.Range;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 
-/** The position of a record in its domain, which is ordered by hlc and then by key. */
+/// The position of a record in its domain, which is ordered by hlc and then by key.
 record RecordPosition(long hlc, Hash key) {
 
   private static final byte[][] NAMES = {
     "msg_id".getBytes(StandardCharsets.US_ASCII), "hlc".getBytes(StandardCharsets.US_ASCII)
   };
 
-  /**
-   * Reads the position from an encoded record. The id of a message is not verified here, but when
-   * it is stored.
-   */
+  /// Reads the position from an encoded record. The id of a message is not verified here, but when
+  /// it is stored.
   static RecordPosition of(Domain domain, byte[] encoded) {
     if (domain == Domain.MESSAGES) {
       return ofMessage(encoded);
@@ -47,12 +45,12 @@ record RecordPosition(long hlc, Hash key) {
     return new RecordPosition(hlc, key);
   }
 
-  /** The position as a number, as {@link Range} uses it. */
+  /// The position as a number, as [Range] uses it.
   BigInteger number() {
     return Range.position(hlc, key.view());
   }
 
-  /** The item of the record at this position: its key and fingerprint. */
+  /// The item of the record at this position: its key and fingerprint.
   byte[] item(byte[] encoded) {
     return Fingerprint.item(key.view(), 0, Fingerprint.ofEncoded(encoded));
   }

@@ -4,20 +4,18 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Requests items one after the other while earlier ones are still being processed. A limit on the
- * items in flight gives backpressure: slow processing delays the next request. Confined to one
- * event loop.
- */
+/// Requests items one after the other while earlier ones are still being processed. A limit on the
+/// items in flight gives backpressure: slow processing delays the next request. Confined to one
+/// event loop.
 final class RequestWindow {
 
-  /** The source of the pipelined items. */
+  /// The source of the pipelined items.
   interface Source {
 
-    /** Whether there is another item; not called while a request is outstanding. */
+    /// Whether there is another item; not called while a request is outstanding.
     boolean hasNext();
 
-    /** Requests an item. The outer future ends when it is received, the inner when processed. */
+    /// Requests an item. The outer future ends when it is received, the inner when processed.
     Future<Future<Void>> next();
   }
 
@@ -34,20 +32,16 @@ final class RequestWindow {
     this.source = source;
   }
 
-  /**
-   * Runs the pipeline until all items are processed. After a failure, it waits only for those in
-   * flight.
-   */
+  /// Runs the pipeline until all items are processed. After a failure, it waits only for those in
+  /// flight.
   static Future<Void> run(int maxInFlight, Source source) {
     RequestWindow pipeline = new RequestWindow(maxInFlight, source);
     pipeline.proceed();
     return pipeline.done.future();
   }
 
-  /**
-   * Requests further items in a loop, since recursion could overflow the stack if futures complete
-   * synchronously.
-   */
+  /// Requests further items in a loop, since recursion could overflow the stack if futures complete
+  /// synchronously.
   private void proceed() {
     if (looping) {
       return;

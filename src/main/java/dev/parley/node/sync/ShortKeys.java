@@ -9,12 +9,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
-/** Short keys: 64-bit salted hashes that identify records within one session. */
+/// Short keys: 64-bit salted hashes that identify records within one session.
 final class ShortKeys {
 
   private ShortKeys() {}
 
-  /** The salt of a session. Both nodes contribute, so neither can prepare collisions. */
+  /// The salt of a session. Both nodes contribute, so neither can prepare collisions.
   static Bytes salt(Bytes askerNonce, Bytes answererNonce) {
     Blake3.Hasher hasher = new Blake3.Hasher();
     hasher.update(askerNonce.view());
@@ -22,7 +22,7 @@ final class ShortKeys {
     return Bytes.of(Arrays.copyOf(hasher.digest(), SipHash.KEY_LENGTH));
   }
 
-  /** The keys one after the other, each big-endian. */
+  /// The keys one after the other, each big-endian.
   static Bytes encode(long[] keys) {
     ByteBuffer encoded = ByteBuffer.allocate(Long.BYTES * keys.length);
     encoded.asLongBuffer().put(keys);
@@ -38,7 +38,7 @@ final class ShortKeys {
     return keys;
   }
 
-  /** Returns the keys that belong to none of the records. */
+  /// Returns the keys that belong to none of the records.
   static long[] without(long[] keys, List<byte[]> records, Domain domain, Bytes salt) {
     SipHash hash = new SipHash(salt.view());
     long[] received =

@@ -19,11 +19,9 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Finds out up to which position of a sibling's arrival log this node has everything, so that an
- * event stream can continue at that sibling. It asks for a position before each session, and a
- * session that leaves nothing out confirms it. Confined to the libp2p event loop.
- */
+/// Finds out up to which position of a sibling's arrival log this node has everything, so that an
+/// event stream can continue at that sibling. It asks for a position before each session, and a
+/// session that leaves nothing out confirms it. Confined to the libp2p event loop.
 public final class SiblingPositions {
 
   static final String PROTOCOL = "/parley/position/1.0.0";
@@ -31,7 +29,7 @@ public final class SiblingPositions {
   private static final RequestOptions REQUEST =
       RequestOptions.DEFAULT.withMaxLength(64).withTimeoutMillis(2_000).withMaxPending(1);
 
-  /** The position, and the milliseconds of the newest HLC timestamp up to it. */
+  /// The position, and the milliseconds of the newest HLC timestamp up to it.
   private static final Pattern ANSWER = Pattern.compile("([0-9]{1,18}-[0-9a-f]{8}) ([0-9]{1,18})");
 
   private static final LongConsumer NOTHING = _ -> {};
@@ -41,13 +39,11 @@ public final class SiblingPositions {
   private final EventBus bus;
   private final Addresses addresses;
 
-  /**
-   * An unlimited memory budget, since the limits on stream count and message length already bound
-   * the memory.
-   */
+  /// An unlimited memory budget, since the limits on stream count and message length already bound
+  /// the memory.
   private final MessageBudget budget = new MessageBudget(Long.MAX_VALUE);
 
-  /** Starts answering siblings; must be called before the host listens. */
+  /// Starts answering siblings; must be called before the host listens.
   public SiblingPositions(
       Host host, Predicate<PeerId> isSibling, EventBus bus, Addresses addresses) {
     this.host = host;
@@ -73,11 +69,9 @@ public final class SiblingPositions {
             Buffer.buffer(own.cursor() == null ? "" : own.cursor() + " " + own.timestampMs()));
   }
 
-  /**
-   * Requests a sibling's arrival log position before a sync session. Never fails.
-   *
-   * @return a callback for the time up to which that session has fetched all records
-   */
+  /// Requests a sibling's arrival log position before a sync session. Never fails.
+  ///
+  /// @return a callback for the time up to which that session has fetched all records
   Future<LongConsumer> beforeSession(PeerId peer) {
     if (!isSibling.test(peer)) {
       return Future.succeededFuture(NOTHING);

@@ -9,18 +9,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps the latest sketch of each session, because the peer will ask for more of its symbols. The
- * total size is bounded; a dropped sketch is read from the store again. Confined to one event loop.
- */
+/// Keeps the latest sketch of each session, because the peer will ask for more of its symbols. The
+/// total size is bounded; a dropped sketch is read from the store again. Confined to one event
+/// loop.
 final class SketchCache {
 
   private static final int ELEMENT_BYTES = 8;
 
-  /** A range with its two bounds takes about 200 bytes. */
+  /// A range with its two bounds takes about 200 bytes.
   private static final int ELEMENTS_PER_RANGE = 25;
 
-  /** The sketch cache's capacity: 64 MB, or a sixteenth of a smaller heap. */
+  /// The sketch cache's capacity: 64 MB, or a sixteenth of a smaller heap.
   private static final long MAX_ELEMENTS =
       Math.min(8_000_000, Runtime.getRuntime().maxMemory() / 16 / ELEMENT_BYTES);
 
@@ -28,24 +27,24 @@ final class SketchCache {
 
   private record Entry(Domain domain, List<Range> ranges, Sketch sketch, long expiresAt) {
 
-    /** Returns the entry's memory usage, in units of sketch elements. */
+    /// Returns the entry's memory usage, in units of sketch elements.
     long size() {
       return sketch.size() + (long) ELEMENTS_PER_RANGE * ranges.size();
     }
   }
 
-  /** The cached sketches by session, oldest first. */
+  /// The cached sketches by session, oldest first.
   private final Map<Integer, Entry> entries = new LinkedHashMap<>();
 
   private long elements;
   private int sessions;
 
-  /** Returns an id for a new session. */
+  /// Returns an id for a new session.
   int newSession() {
     return sessions++;
   }
 
-  /** The session's sketch of these ranges. */
+  /// The session's sketch of these ranges.
   @Nullable Sketch get(int session, Domain domain, List<Range> ranges) {
     Entry entry = entries.get(session);
     return entry != null && entry.domain == domain && entry.ranges.equals(ranges)
@@ -80,7 +79,7 @@ final class SketchCache {
         });
   }
 
-  /** The size of all cached sketches together. */
+  /// The size of all cached sketches together.
   long elements() {
     return elements;
   }

@@ -14,13 +14,11 @@ import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the differences of some ranges by a sketch, then exchanges the records. */
+/// Finds the differences of some ranges by a sketch, then exchanges the records.
 final class SketchPhase {
 
-  /**
-   * A sketch needs about 1.4 symbols for each difference. One that needs more than this many, plus
-   * {@link #SYMBOLS_PER_RECORD} for each record, is of a set that has changed, or it is made up.
-   */
+  /// A sketch needs about 1.4 symbols for each difference. One that needs more than this many, plus
+  /// [#SYMBOLS_PER_RECORD] for each record, is of a set that has changed, or it is made up.
   private static final int SPARE_SYMBOLS = 4_096;
 
   private static final int SYMBOLS_PER_RECORD = 2;
@@ -30,19 +28,15 @@ final class SketchPhase {
   private final long maxSymbols;
   private @Nullable PeelingDecoder peeler;
 
-  /**
-   * @param ranges in ascending order
-   * @param records how many records both nodes together have in them
-   */
+  /// @param ranges in ascending order
+  /// @param records how many records both nodes together have in them
   SketchPhase(SyncContext context, List<Range> ranges, long records) {
     this.context = context;
     this.ranges = ranges;
     this.maxSymbols = SPARE_SYMBOLS + SYMBOLS_PER_RECORD * records;
   }
 
-  /**
-   * @param estimate about how many records differ
-   */
+  /// @param estimate about how many records differ
   Future<Void> run(long estimate) {
     int first = SketchSize.first(estimate);
     // Both nodes read their short keys at the same time.
@@ -78,7 +72,7 @@ final class SketchPhase {
         });
   }
 
-  /** Runs on a worker and returns how many more symbols are needed. */
+  /// Runs on a worker and returns how many more symbols are needed.
   private int add(byte[] encoded, int count) {
     requireNonNull(peeler).add(Symbols.decode(encoded, count));
     return peeler.isDone() ? 0 : peeler.next();

@@ -21,22 +21,18 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests over a libp2p stream. Confined to the libp2p event loop. */
+/// Sends requests over a libp2p stream. Confined to the libp2p event loop.
 final class StreamChannel implements SyncChannel {
 
-  /**
-   * The response size limit. A valid response has up to 4 MiB of records; sessions are few, so they
-   * need no memory budget.
-   */
+  /// The response size limit. A valid response has up to 4 MiB of records; sessions are few, so
+  /// they need no memory budget.
   private static final int MAX_ANSWER_BYTES = 5 << 20;
 
-  /**
-   * The response timeout, long enough for the largest response over a slow connection, or from a
-   * busy store.
-   */
+  /// The response timeout, long enough for the largest response over a slow connection, or from a
+  /// busy store.
   private static final long TIMEOUT_MILLIS = 60_000;
 
-  /** The size of a frame's length prefix. */
+  /// The size of a frame's length prefix.
   private static final int PREFIX_BYTES = 4;
 
   private record Pending<A extends SyncResponse>(
@@ -128,7 +124,7 @@ final class StreamChannel implements SyncChannel {
     abort("the peer timed out");
   }
 
-  /** Resets the stream; pending requests fail. */
+  /// Resets the stream; pending requests fail.
   void abort(String reason) {
     abort(new Libp2pException(Reason.TIMEOUT, reason));
   }
@@ -148,7 +144,7 @@ final class StreamChannel implements SyncChannel {
     failed.forEach(one -> one.fail(cause));
   }
 
-  /** Tells the peer that no more requests follow. */
+  /// Tells the peer that no more requests follow.
   void end() {
     frames.stream().end();
   }

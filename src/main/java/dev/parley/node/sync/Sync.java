@@ -26,22 +26,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The scheduler of anti-entropy sync, which repairs what gossip has missed. It usually runs one
- * {@link SyncSession} at a time: promptly after a peer connects and while the replicas differ, and
- * periodically otherwise. Confined to the libp2p event loop.
- */
+/// The scheduler of anti-entropy sync, which repairs what gossip has missed. It usually runs one
+/// [SyncSession] at a time: promptly after a peer connects and while the replicas differ, and
+/// periodically otherwise. Confined to the libp2p event loop.
 public final class Sync implements PeerListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(Sync.class);
 
-  /** The first session begins after a random delay, so that two nodes do not begin together. */
+  /// The first session begins after a random delay, so that two nodes do not begin together.
   private static final int MAX_FIRST_DELAY_MILLIS = 250;
 
-  /**
-   * The maximum number of concurrent sessions: one that makes progress, plus stalled ones. Sessions
-   * with inbound peers are ignored when an outbound peer is next.
-   */
+  /// The maximum number of concurrent sessions: one that makes progress, plus stalled ones.
+  /// Sessions with inbound peers are ignored when an outbound peer is next.
   private static final int MAX_SESSIONS = 3;
 
   private final Host host;
@@ -53,33 +49,29 @@ public final class Sync implements PeerListener {
   private final FirstSync firstSync;
   private final SyncCounters counters = new SyncCounters();
 
-  /** The connected peers, least recently synced first. */
+  /// The connected peers, least recently synced first.
   private final Map<PeerId, PeerSync> peers = new LinkedHashMap<>();
 
-  /** Peers that should not wait for the next tick. */
+  /// Peers that should not wait for the next tick.
   private final Set<PeerId> urgent = new LinkedHashSet<>();
 
-  /** The running sessions, oldest first. */
+  /// The running sessions, oldest first.
   private final Map<PeerId, SyncSession> sessions = new LinkedHashMap<>();
 
-  /**
-   * Whether a periodic session is due, with the least recently synced peer and ahead of all urgent
-   * ones.
-   */
+  /// Whether a periodic session is due, with the least recently synced peer and ahead of all urgent
+  /// ones.
   private boolean tickDue;
 
-  /** The peer whose session starts when the running bulk transfer ends. */
+  /// The peer whose session starts when the running bulk transfer ends.
   private @Nullable PeerSync deferred;
 
   private Function<PeerId, Future<Void>> preparation = _ -> Future.succeededFuture();
   private Function<PeerId, Future<LongConsumer>> positions = _ -> Future.succeededFuture(_ -> {});
   private boolean active;
 
-  /**
-   * Registers the sync protocol's handlers. Must be called before the host listens.
-   *
-   * @param tickMillis how often a node compares itself with a peer when nothing differs
-   */
+  /// Registers the sync protocol's handlers. Must be called before the host listens.
+  ///
+  /// @param tickMillis how often a node compares itself with a peer when nothing differs
   public Sync(Host host, RecordVerifier verifier, long tickMillis) {
     this.host = host;
     this.loop = host.loop();
@@ -92,17 +84,17 @@ public final class Sync implements PeerListener {
     host.addListener(this);
   }
 
-  /** Sets a step that comes first in each session; if it fails, the session does. */
+  /// Sets a step that comes first in each session; if it fails, the session does.
   public void beforeEachSession(Function<PeerId, Future<Void>> step) {
     preparation = step;
   }
 
-  /** Lets the sessions with siblings confirm their positions. */
+  /// Lets the sessions with siblings confirm their positions.
   public void confirm(SiblingPositions siblings) {
     positions = siblings::beforeSession;
   }
 
-  /** Starts initiating sync sessions. */
+  /// Starts initiating sync sessions.
   public void start() {
     active = true;
     compareClocks();
@@ -110,7 +102,7 @@ public final class Sync implements PeerListener {
     startSessions();
   }
 
-  /** Accounts for records from a peer, whether they were pulled or pushed. */
+  /// Accounts for records from a peer, whether they were pulled or pushed.
   private void received(PeerId peer, Stored records) {
     counters.stored += records.stored();
     counters.refused += records.forged();
@@ -119,7 +111,7 @@ public final class Sync implements PeerListener {
     }
   }
 
-  /** Whether a peer speaks the sync protocol. */
+  /// Whether a peer speaks the sync protocol.
   public static boolean isSupportedBy(PeerInfo info) {
     return info.speaks(SyncProtocol.ID);
   }
@@ -160,7 +152,7 @@ public final class Sync implements PeerListener {
     }
   }
 
-  /** Adds jitter of a quarter, so that nodes which started together do not tick together. */
+  /// Adds jitter of a quarter, so that nodes which started together do not tick together.
   private void scheduleTick() {
     long delay = tickMillis * 3 / 4 + loop.random().nextInt((int) Math.max(1, tickMillis / 2));
     loop.schedule(delay, this::tick);
@@ -197,7 +189,7 @@ public final class Sync implements PeerListener {
     }
   }
 
-  /** Reserves the next session for a peer, so that it waits for one transfer at most. */
+  /// Reserves the next session for a peer, so that it waits for one transfer at most.
   private void defer(PeerSync peer) {
     if (deferred == null) {
       deferred = peer;
@@ -205,7 +197,7 @@ public final class Sync implements PeerListener {
     }
   }
 
-  /** The peer whose session may start now. */
+  /// The peer whose session may start now.
   private @Nullable PeerSync next() {
     if (!active) {
       return null;
@@ -239,19 +231,15 @@ public final class Sync implements PeerListener {
         && (isUnlimited(peer) || verifier.debtMillis(peer.peer().toString()) == 0);
   }
 
-  /**
-   * Whether a peer is exempt from the bandwidth limit: a new node must be able to bootstrap from
-   * its outbound peers.
-   */
+  /// Whether a peer is exempt from the bandwidth limit: a new node must be able to bootstrap from
+  /// its outbound peers.
   private boolean isUnlimited(PeerSync peer) {
     return peer.isDialled() && isCatchingUp();
   }
 
-  /**
-   * Whether a session may start. Only one makes progress at a time, to avoid duplicate transfers.
-   * But an outbound peer waits for an inbound one only during a bulk transfer, or strangers could
-   * starve it by taking turns with a few records each.
-   */
+  /// Whether a session may start. Only one makes progress at a time, to avoid duplicate transfers.
+  /// But an outbound peer waits for an inbound one only during a bulk transfer, or strangers could
+  /// starve it by taking turns with a few records each.
   private boolean mayStart(PeerSync peer) {
     List<SyncSession> before =
         sessions.values().stream()
@@ -312,10 +300,8 @@ public final class Sync implements PeerListener {
     }
   }
 
-  /**
-   * Whether a session has fetched all records from before the connection, by the clocks of both
-   * nodes. The first sessions leave the newest ones to gossip, which has missed them.
-   */
+  /// Whether a session has fetched all records from before the connection, by the clocks of both
+  /// nodes. The first sessions leave the newest ones to gossip, which has missed them.
   private boolean completesInitialSync(SyncSession session) {
     long connectedMillis = loop.now() - session.peer().connectedAt();
     return connectedMillis - session.millis() >= Limits.LIVE_EDGE_MS
@@ -341,44 +327,40 @@ public final class Sync implements PeerListener {
         cause.getMessage());
   }
 
-  /** The score of a peer: 0, or negative if it sent forged records. */
+  /// The score of a peer: 0, or negative if it sent forged records.
   public double score(PeerId peer) {
     return penalties.score(peer);
   }
 
-  /** Whether there are peers, but none was found to have the same records yet. */
+  /// Whether there are peers, but none was found to have the same records yet.
   public boolean isCatchingUp() {
     return !peers.isEmpty() && peers.values().stream().noneMatch(PeerSync::wasEqual);
   }
 
-  /**
-   * Completes when a session has fetched all of a peer's records, or the initial sync times out.
-   */
+  /// Completes when a session has fetched all of a peer's records, or the initial sync times out.
   public Future<Void> firstSync() {
     return firstSync.await(
         () -> sessions.values().stream().anyMatch(one -> one.stored() > 0 && !one.isStalled()));
   }
 
-  /** Returns the warnings about persistently failing sync sessions. */
+  /// Returns the warnings about persistently failing sync sessions.
   public List<Warning> warnings() {
     return SyncWarning.of(peers.values());
   }
 
-  /**
-   * Returns the per-domain results of the last sync session with a peer; empty before the first.
-   */
+  /// Returns the per-domain results of the last sync session with a peer; empty before the first.
   public List<NetworkState.DomainState> domainsOf(PeerId peer) {
     PeerSync known = peers.get(peer);
     return known == null ? List.of() : known.states();
   }
 
-  /** How far a peer's clock is ahead of this node's. */
+  /// How far a peer's clock is ahead of this node's.
   public @Nullable Long clockOf(PeerId peer) {
     PeerSync known = peers.get(peer);
     return known == null ? null : known.clockAhead(loop.now(), verifier.nowMs());
   }
 
-  /** How the last session with a peer ended; empty before the first. */
+  /// How the last session with a peer ended; empty before the first.
   public String lastSessionWith(PeerId peer) {
     PeerSync known = peers.get(peer);
     return known == null ? "" : known.lastSession();
@@ -388,7 +370,7 @@ public final class Sync implements PeerListener {
     return counters.state(verifier.signatureChecks());
   }
 
-  /** Stops answering peers and opening sessions; open sessions end with the host. */
+  /// Stops answering peers and opening sessions; open sessions end with the host.
   public void close() {
     active = false;
     host.removeListener(this);

@@ -2,7 +2,7 @@ package dev.parley.node.sync;
 
 import dev.parley.node.bus.network.NetworkState;
 
-/** Counters of all sessions. Confined to one event loop. */
+/// Counters of all sessions. Confined to one event loop.
 final class SyncCounters {
 
   long sessions;

@@ -22,40 +22,30 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/** The anti-entropy sync protocol on a libp2p host, as both responder and initiator. */
+/// The anti-entropy sync protocol on a libp2p host, as both responder and initiator.
 final class SyncProtocol {
 
   static final String ID = "/p2p-mes/sync/2.0.0";
 
-  /**
-   * The stream limits per peer. Some clients open a stream for each request, and 32 is the usual
-   * limit in libp2p.
-   */
+  /// The stream limits per peer. Some clients open a stream for each request, and 32 is the usual
+  /// limit in libp2p.
   static final StreamLimits LIMITS = new StreamLimits(32, 8);
 
-  /**
-   * How many streams of a peer are served at a time; the others wait unread. Each served stream may
-   * hold pushed records and a sketch in memory.
-   */
+  /// How many streams of a peer are served at a time; the others wait unread. Each served stream
+  /// may hold pushed records and a sketch in memory.
   static final int SERVED = 3;
 
-  /**
-   * The responder's options. It handles two requests per stream, so that one push is verified while
-   * another is written. Its timeout is twice the initiator's.
-   */
+  /// The responder's options. It handles two requests per stream, so that one push is verified
+  /// while another is written. Its timeout is twice the initiator's.
   private static final RequestOptions ANSWERING =
       new RequestOptions(Prefix.INT32, SyncCodec.MAX_FRAME, 120_000, 2);
 
-  /**
-   * Memory for requests that are partially received or wait, and for responses that are not sent
-   * yet, of all peers together: 64 MiB, or an eighth of a small heap, but at least one message.
-   */
+  /// Memory for requests that are partially received or wait, and for responses that are not sent
+  /// yet, of all peers together: 64 MiB, or an eighth of a small heap, but at least one message.
   static final long MESSAGE_BYTES =
       Math.clamp(Runtime.getRuntime().maxMemory() / 8, SyncCodec.MAX_FRAME, 64 << 20);
 
-  /**
-   * A response takes at most this part of the free memory, so that many peers can fetch at once.
-   */
+  /// A response takes at most this part of the free memory, so that many peers can fetch at once.
   private static final int ANSWER_SHARE = 8;
 
   private static final int MIN_RECORD_BYTES = 64 << 10;
@@ -68,15 +58,13 @@ final class SyncProtocol {
   private final Map<PeerId, PeerQueue> queues = new HashMap<>();
   private Predicate<PeerId> unlimited = _ -> false;
 
-  /** The streams of one peer. */
+  /// The streams of one peer.
   private static final class PeerQueue {
     private final ArrayDeque<Stream> waiting = new ArrayDeque<>();
     private int served;
   }
 
-  /**
-   * @param received receives the outcome of the records that a peer has pushed
-   */
+  /// @param received receives the outcome of the records that a peer has pushed
   SyncProtocol(
       Host host, Replica replica, WorkerPool workers, BiConsumer<PeerId, Stored> received) {
     this.host = host;
@@ -86,7 +74,7 @@ final class SyncProtocol {
     host.handle(ID, LIMITS, this::accept);
   }
 
-  /** Sets to which peers the bandwidth limit does not apply. */
+  /// Sets to which peers the bandwidth limit does not apply.
   void exemptFromLimit(Predicate<PeerId> peers) {
     unlimited = peers;
   }
@@ -139,7 +127,7 @@ final class SyncProtocol {
     return host.open(peer, ID).map(stream -> new StreamChannel(stream, host.loop()));
   }
 
-  /** Prepares the comparison of a domain. */
+  /// Prepares the comparison of a domain.
   RangeSync sync(StreamChannel channel, Domain domain, SessionStats.Listener listener) {
     Replica fetched = replicaFor(channel.peer(), false);
     return new RangeSync(fetched, channel, domain, host.loop().random(), workers, listener);

@@ -29,13 +29,13 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the requests of one peer on one stream. */
+/// Handles the requests of one peer on one stream.
 final class SyncServer {
 
-  /** The error code for a request that is not understood. */
+  /// The error code for a request that is not understood.
   static final String MALFORMED = "malformed";
 
-  /** The maximum size of the records in one sync response. */
+  /// The maximum size of the records in one sync response.
   static final int MAX_RECORD_BYTES = 4 << 20;
 
   private static final int FIRST_RECORD_BYTES = 256 << 10;
@@ -46,14 +46,12 @@ final class SyncServer {
           String.format(
               Locale.ROOT, "the ranges have more than %d records", SyncQuery.MAX_SCANNED));
 
-  /**
-   * The state shared by the servers of all peers.
-   *
-   * @param reads limits how many reads of the store run at the same time
-   * @param pushes limits how many pushes are decoded and stored at the same time
-   * @param maxRecordBytes where the next response is cut
-   * @param received takes the outcome of the records that a peer has pushed
-   */
+  /// The state shared by the servers of all peers.
+  ///
+  /// @param reads limits how many reads of the store run at the same time
+  /// @param pushes limits how many pushes are decoded and stored at the same time
+  /// @param maxRecordBytes where the next response is cut
+  /// @param received takes the outcome of the records that a peer has pushed
   record Shared(
       FairQueue reads,
       FairQueue pushes,
@@ -62,13 +60,11 @@ final class SyncServer {
       IntSupplier maxRecordBytes,
       BiConsumer<PeerId, Stored> received) {
 
-    /**
-     * The concurrent store reads for sync: half of the default readers, leaving the rest for
-     * clients.
-     */
+    /// The concurrent store reads for sync: half of the default readers, leaving the rest for
+    /// clients.
     private static final int MAX_READS = 2;
 
-    /** The concurrency limit for pushes: one is verified while another is written. */
+    /// The concurrency limit for pushes: one is verified while another is written.
     private static final int MAX_PUSHES = 2;
 
     static Shared of(
@@ -101,10 +97,8 @@ final class SyncServer {
     this.session = shared.sketches().newSession();
   }
 
-  /**
-   * Handles an encoded request. Never fails: failures become error responses. A request is decoded
-   * only when it is its turn, since it takes more memory then.
-   */
+  /// Handles an encoded request. Never fails: failures become error responses. A request is decoded
+  /// only when it is its turn, since it takes more memory then.
   Future<byte[]> answer(byte[] frame) {
     Supplier<Future<byte[]>> task = () -> encoded(SyncCodec.decodeRequest(frame));
     try {
@@ -120,7 +114,7 @@ final class SyncServer {
     }
   }
 
-  /** Forgets the requests that still wait, and the sketch, after the stream has closed. */
+  /// Forgets the requests that still wait, and the sketch, after the stream has closed.
   void close() {
     shared.reads().cancel(peer, this);
     shared.pushes().cancel(peer, this);
@@ -182,7 +176,7 @@ final class SyncServer {
     return new SyncResponse.Hello(nonce, cutoffMs, edge);
   }
 
-  /** Handles requests that need a {@link SyncRequest.Hello} before them. */
+  /// Handles requests that need a [SyncRequest.Hello] before them.
   private Future<SyncResponse.Digests> digests(SyncRequest.Digests asked) {
     Bytes nonce = askerNonce;
     return replica
@@ -209,10 +203,8 @@ final class SyncServer {
     return ranges.stream().map(requireNonNull(span).in(domain)::intersect).toList();
   }
 
-  /**
-   * Slow start: responses begin small and grow, so that a peer on a slow connection makes progress
-   * early.
-   */
+  /// Slow start: responses begin small and grow, so that a peer on a slow connection makes progress
+  /// early.
   private int nextRecordBytes() {
     int bytes = Math.min(recordBytes, shared.maxRecordBytes().getAsInt());
     recordBytes = Math.min(MAX_RECORD_BYTES, 2 * recordBytes);

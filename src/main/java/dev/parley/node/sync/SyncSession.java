@@ -19,29 +19,25 @@ import java.util.Locale;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Compares all domains with one peer, one after the other. After a failure in one domain, the next
- * one gets a new stream.
- */
+/// Compares all domains with one peer, one after the other. After a failure in one domain, the next
+/// one gets a new stream.
 final class SyncSession implements SessionStats.Listener {
 
-  /**
-   * The time after which a session with too few new records is stalled, and no longer blocks
-   * others.
-   */
+  /// The time after which a session with too few new records is stalled, and no longer blocks
+  /// others.
   private static final long STALLED_MILLIS = 5_000;
 
   private static final int MIN_RECORDS = 16;
 
-  /** The time that a session has to find a gap, before its rate of records is judged. */
+  /// The time that a session has to find a gap, before its rate of records is judged.
   static final long STARTUP_MILLIS = 2_000;
 
   private static final int BULK_RECORDS_PER_SECOND = 200;
 
-  /** The time slice of one domain, after which it yields if it has transferred records. */
+  /// The time slice of one domain, after which it yields if it has transferred records.
   private static final long DOMAIN_MILLIS = 25_000;
 
-  /** The maximum duration of a sync session. The next one resumes its work. */
+  /// The maximum duration of a sync session. The next one resumes its work.
   private static final long MAX_MILLIS = 120_000;
 
   private final Loop loop;
@@ -56,7 +52,7 @@ final class SyncSession implements SessionStats.Listener {
 
   private @Nullable Throwable failure;
 
-  /** Whether the remaining domains are skipped. */
+  /// Whether the remaining domains are skipped.
   private boolean ended;
 
   private boolean finished = true;
@@ -70,13 +66,11 @@ final class SyncSession implements SessionStats.Listener {
   private long pushed;
   private long bytes;
 
-  /**
-   * All HLC timestamps before this time were fetched in all domains so far; 0 if some may be
-   * missing.
-   */
+  /// All HLC timestamps before this time were fetched in all domains so far; 0 if some may be
+  /// missing.
   private long completeBeforeMs = Long.MAX_VALUE;
 
-  /** The end of the span that is compared in this domain; 0 if the peer has not told it. */
+  /// The end of the span that is compared in this domain; 0 if the peer has not told it.
   private long edgeMs;
 
   SyncSession(
@@ -94,11 +88,9 @@ final class SyncSession implements SessionStats.Listener {
     return peer;
   }
 
-  /**
-   * Syncs all domains. If one fails, the others are still tried before the future fails.
-   *
-   * @param prepared a precondition that must succeed first
-   */
+  /// Syncs all domains. If one fails, the others are still tried before the future fails.
+  ///
+  /// @param prepared a precondition that must succeed first
   Future<Void> run(SyncProtocol protocol, Future<Void> prepared) {
     // A domain that failed last time comes last, since it may use up the time of the session.
     Domain.SENDING_ORDER.stream()
@@ -208,12 +200,12 @@ final class SyncSession implements SessionStats.Listener {
     return loop.now() - progressAt > STALLED_MILLIS;
   }
 
-  /** Whether the session has just started or is filling a gap, which another would fetch again. */
+  /// Whether the session has just started or is filling a gap, which another would fetch again.
   boolean mayBeBulkTransfer() {
     return loop.now() < bulkUntil;
   }
 
-  /** Ends the session as a failed one. */
+  /// Ends the session as a failed one.
   void abort(String reason) {
     ended = true;
     failure = failure == null ? new Libp2pException(Reason.TIMEOUT, reason) : failure;
@@ -224,34 +216,32 @@ final class SyncSession implements SessionStats.Listener {
     result.tryFail(failure);
   }
 
-  /** How many new records arrived. */
+  /// How many new records arrived.
   long stored() {
     return stored;
   }
 
-  /** How many records only one of the nodes had, without those that this node rejects. */
+  /// How many records only one of the nodes had, without those that this node rejects.
   long differences() {
     return Math.max(0, differences - refused);
   }
 
-  /** Whether both nodes had the same records from the start. */
+  /// Whether both nodes had the same records from the start.
   boolean isEqual() {
     return equal;
   }
 
-  /** Whether the session compared everything before its time ran out. */
+  /// Whether the session compared everything before its time ran out.
   boolean isFinished() {
     return finished;
   }
 
-  /**
-   * After a success, this node has all the peer's records with an HLC timestamp before this time.
-   */
+  /// After a success, this node has all the peer's records with an HLC timestamp before this time.
   long completeBeforeMs() {
     return completeBeforeMs;
   }
 
-  /** Bytes sent and received. */
+  /// Bytes sent and received.
   long bytes() {
     return bytes;
   }

@@ -10,16 +10,14 @@ import io.vertx.core.Future;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/**
- * Anti-entropy: compares this node with its peers, and pulls the records that gossip has missed.
- *
- * <p>{@link Sync} schedules the sessions, and {@link SyncServer} answers those of peers. Both reach
- * the store through {@link RecordVerifier}, which asks the readers for digests and sends verified
- * records to the writer, over the event bus. {@link SiblingPositions} tells the event feed how far
- * each sibling has been replicated.
- *
- * <p>Deploy it before the host listens, so that the first peer already learns of its protocols.
- */
+/// Anti-entropy: compares this node with its peers, and pulls the records that gossip has missed.
+///
+/// [Sync] schedules the sessions, and [SyncServer] answers those of peers. Both reach the store
+/// through [RecordVerifier], which asks the readers for digests and sends verified records to the
+/// writer, over the event bus. [SiblingPositions] tells the event feed how far each sibling has
+/// been replicated.
+///
+/// Deploy it before the host listens, so that the first peer already learns of its protocols.
 public final class SyncVerticle extends HostVerticle {
 
   private final Host host;
@@ -30,9 +28,7 @@ public final class SyncVerticle extends HostVerticle {
   private final Function<PeerId, Future<Void>> authorize;
   @LateInit private Sync sync;
 
-  /**
-   * @param authorize runs before each session, and fails if the peer may no longer replicate
-   */
+  /// @param authorize runs before each session, and fails if the peer may no longer replicate
   public SyncVerticle(
       Host host,
       Addresses addresses,
@@ -58,7 +54,7 @@ public final class SyncVerticle extends HostVerticle {
     return Future.succeededFuture();
   }
 
-  /** Returns the running protocol, for use on the host's loop. */
+  /// Returns the running protocol, for use on the host's loop.
   public Sync sync() {
     return sync;
   }

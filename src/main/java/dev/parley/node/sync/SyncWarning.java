@@ -9,15 +9,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** Tells the operator about a domain that cannot be synced. */
+/// Tells the operator about a domain that cannot be synced.
 final class SyncWarning {
 
   private SyncWarning() {}
 
-  /**
-   * A warning if a domain fails repeatedly in this node's store, or with every peer. One broken
-   * peer among working ones raises none, since any stranger could be that peer.
-   */
+  /// A warning if a domain fails repeatedly in this node's store, or with every peer. One broken
+  /// peer among working ones raises none, since any stranger could be that peer.
   static List<Warning> of(Collection<PeerSync> peers) {
     List<String> details = new ArrayList<>();
     for (Domain domain : Domain.values()) {

@@ -7,7 +7,7 @@ import dev.parley.node.sync.wire.UnknownDomain;
 import io.vertx.core.eventbus.ReplyException;
 import org.jspecify.annotations.Nullable;
 
-/** One request or query has failed. The stream stays usable, and other ranges may work. */
+/// One request or query has failed. The stream stays usable, and other ranges may work.
 final class Unavailable extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -16,20 +16,18 @@ final class Unavailable extends RuntimeException {
     super(message, cause, false, false);
   }
 
-  /** The failure of a read from this node's store. */
+  /// The failure of a read from this node's store.
   static Unavailable here(Throwable cause) {
     return new Unavailable(cause.getMessage(), cause);
   }
 
-  /** Returns the failure of a sketch whose ranges have grown much since they were counted. */
+  /// Returns the failure of a sketch whose ranges have grown much since they were counted.
   static Unavailable changed() {
     return new Unavailable("a range has other records than were announced", null);
   }
 
-  /**
-   * Converts a peer's error response to an exception, which is an {@code Unavailable} unless the
-   * peer did not understand the request.
-   */
+  /// Converts a peer's error response to an exception, which is an `Unavailable` unless the peer
+  /// did not understand the request.
   static RuntimeException of(SyncResponse.Error error) {
     String message = "the peer says: " + error.message().replaceAll("\\p{C}", "?");
     return switch (error.code()) {
@@ -39,7 +37,7 @@ final class Unavailable extends RuntimeException {
     };
   }
 
-  /** Whether this node's store caused a failure, and not the peer or the connection. */
+  /// Whether this node's store caused a failure, and not the peer or the connection.
   static boolean isLocal(@Nullable Throwable failure) {
     return failure instanceof ReplyException
         || failure instanceof Unavailable && failure.getCause() != null;

@@ -1,8 +1,6 @@
-/**
- * Anti-entropy sync: {@link SyncVerticle} periodically reconciles this node's records with those of
- * its peers. It descends Merkle trees to the ranges that differ, and decodes their differences from
- * a {@linkplain dev.parley.node.sync.sketch sketch}.
- */
+/// Anti-entropy sync: [SyncVerticle] periodically reconciles this node's records with those of its
+/// peers. It descends Merkle trees to the ranges that differ, and decodes their differences from a
+/// [sketch][dev.parley.node.sync.sketch].
 @NullMarked
 package dev.parley.node.sync;
 

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Endpoints that return the STUN and TURN servers for calls, as a WebRTC {@code RTCIceServer}. */
+/// Endpoints that return the STUN and TURN servers for calls, as a WebRTC `RTCIceServer`.
 public final class IceApi {
 
   private static final int HTTPS_PORT = 443;
@@ -26,9 +26,7 @@ public final class IceApi {
   private final Supplier<@Nullable InetSocketAddress> tlsListener;
   private final InstantSource clock;
 
-  /**
-   * @param tlsListener supplies the bind address of the HTTPS port, or null if there is none
-   */
+  /// @param tlsListener supplies the bind address of the HTTPS port, or null if there is none
   public IceApi(
       TurnOptions options,
       @Nullable URI publicUrl,
@@ -40,7 +38,7 @@ public final class IceApi {
     this.clock = clock;
   }
 
-  /** Adds the endpoints. {@code admitsOperator} responds to the calls that it rejects. */
+  /// Adds the endpoints. `admitsOperator` responds to the calls that it rejects.
   public void addTo(Handlers handlers, Predicate<AuthenticatedCall> admitsOperator) {
     handlers.onRequest(
         Endpoint.ICE,
@@ -95,7 +93,7 @@ public final class IceApi {
     return authority == null ? call.request().localAddress().hostAddress() : authority.host();
   }
 
-  /** Returns the HTTPS port that clients see, which a router may map to the listener's. */
+  /// Returns the HTTPS port that clients see, which a router may map to the listener's.
   private int publicPort(InetSocketAddress tls) {
     if (publicUrl == null || !publicUrl.getScheme().equals("https")) {
       return tls.getPort();
@@ -103,10 +101,8 @@ public final class IceApi {
     return publicUrl.getPort() < 0 ? HTTPS_PORT : publicUrl.getPort();
   }
 
-  /**
-   * Returns URLs for the node's own machine, which may not reach its public address from behind a
-   * NAT.
-   */
+  /// Returns URLs for the node's own machine, which may not reach its public address from behind a
+  /// NAT.
   private List<TurnUrl> localUrls(InetSocketAddress backend) {
     TurnUrl udp = new TurnUrl("turn", backend.getHostString(), backend.getPort(), false);
     InetSocketAddress tls = tlsListener.get();

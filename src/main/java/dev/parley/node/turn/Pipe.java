@@ -20,20 +20,16 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Copies the input of a socket to another one on the same event loop, with backpressure and
- * half-close. Each of the two sockets needs a pipe to the other.
- */
+/// Copies the input of a socket to another one on the same event loop, with backpressure and
+/// half-close. Each of the two sockets needs a pipe to the other.
 final class Pipe extends ChannelInboundHandlerAdapter {
 
   private static final Logger LOG = LoggerFactory.getLogger(Pipe.class);
 
   private static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(8 * 1024, 16 * 1024);
 
-  /**
-   * The bound on unsent bytes where backpressure fails: epoll reads a half-closed socket to its
-   * end.
-   */
+  /// The bound on unsent bytes where backpressure fails: epoll reads a half-closed socket to its
+  /// end.
   private static final int MAX_UNSENT_BYTES = 64 * 1024;
 
   private final ChannelFuture connected;
@@ -42,10 +38,8 @@ final class Pipe extends ChannelInboundHandlerAdapter {
   private ChannelFuture lastWrite;
   private int unsent;
 
-  /**
-   * @param connected completes when the target is connected
-   * @param halfClosed how long the connection may stay half-closed
-   */
+  /// @param connected completes when the target is connected
+  /// @param halfClosed how long the connection may stay half-closed
   Pipe(ChannelFuture connected, Duration halfClosed) {
     this.connected = connected;
     this.target = connected.channel();

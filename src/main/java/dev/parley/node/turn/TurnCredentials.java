@@ -8,20 +8,16 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/**
- * Temporary credentials in the format of the TURN REST API, which coturn verifies with the shared
- * secret.
- */
+/// Temporary credentials in the format of the TURN REST API, which coturn verifies with the shared
+/// secret.
 public record TurnCredentials(String username, String password) {
 
   private static final Duration LIFETIME = Duration.ofHours(12);
   private static final byte[] PSEUDONYM_LABEL = "parley/turn/1 pseudonym".getBytes(UTF_8);
   private static final int PSEUDONYM_BYTES = 12;
 
-  /**
-   * Issues credentials. TURN sends the username in plain text, so it has a keyed hash in place of
-   * the subject. The hash never changes, because coturn's quotas are per name.
-   */
+  /// Issues credentials. TURN sends the username in plain text, so it has a keyed hash in place of
+  /// the subject. The hash never changes, because coturn's quotas are per name.
   static TurnCredentials issue(String secret, byte[] subject, Instant now) {
     byte[] key = secret.getBytes(UTF_8);
     byte[] hash = Hmac.sha256(key, PSEUDONYM_LABEL, subject);

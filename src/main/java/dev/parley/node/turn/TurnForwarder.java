@@ -22,14 +22,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Forwards TURN over TCP from the HTTPS port to coturn. A TURN request begins with the byte 0, and
- * a TLS handshake with 22 (RFC 7983). Thread-safe.
- *
- * <p>A connection counts as an unfinished TLS handshake until coturn grants it an allocation, which
- * takes credentials. So strangers get the limits and the timeout of handshakes, and cannot displace
- * a call. Connections with an allocation are counted here, apart from those of HTTP.
- */
+/// Forwards TURN over TCP from the HTTPS port to coturn. A TURN request begins with the byte 0, and
+/// a TLS handshake with 22 (RFC 7983). Thread-safe.
+///
+/// A connection counts as an unfinished TLS handshake until coturn grants it an allocation, which
+/// takes credentials. So strangers get the limits and the timeout of handshakes, and cannot
+/// displace a call. Connections with an allocation are counted here, apart from those of HTTP.
 public final class TurnForwarder implements PortSharing {
 
   private static final Logger LOG = LoggerFactory.getLogger(TurnForwarder.class);
@@ -37,7 +35,7 @@ public final class TurnForwarder implements PortSharing {
   private static final int ALLOCATE_SUCCESS = 0x0103;
   private static final int MAX_RESPONSE_BYTES = 4096;
 
-  /** Longer than the ten minutes within which a client refreshes an allocation by default. */
+  /// Longer than the ten minutes within which a client refreshes an allocation by default.
   private static final int IDLE_SECONDS = 15 * 60;
 
   private final Vertx vertx;
@@ -56,7 +54,7 @@ public final class TurnForwarder implements PortSharing {
     this.metrics = metrics;
   }
 
-  /** Returns how many connections may have an allocation. */
+  /// Returns how many connections may have an allocation.
   public static int maxConnections(HttpLimits limits) {
     return Math.max(64, limits.connections() / 8);
   }
@@ -125,7 +123,7 @@ public final class TurnForwarder implements PortSharing {
     allocatedByIp.computeIfPresent(ip, (_, count) -> count == 1 ? null : count - 1);
   }
 
-  /** Reads the types of coturn's responses until one grants an allocation. */
+  /// Reads the types of coturn's responses until one grants an allocation.
   private final class AllocationWatch extends LengthFieldBasedFrameDecoder {
 
     private final Channel client;

@@ -5,11 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A STUN or TURN URL (RFC 7064 and RFC 7065).
- *
- * @param host a name or an IP address, without brackets
- */
+/// A STUN or TURN URL (RFC 7064 and RFC 7065).
+///
+/// @param host a name or an IP address, without brackets
 public record TurnUrl(String scheme, String host, int port, boolean isTcp) {
 
   private static final Pattern FORM =
@@ -19,7 +17,7 @@ public record TurnUrl(String scheme, String host, int port, boolean isTcp) {
   private static final int PORT = 3478;
   private static final int TLS_PORT = 5349;
 
-  /** Parses a URL; null if it is invalid. One invalid URL makes a browser reject all of them. */
+  /// Parses a URL; null if it is invalid. One invalid URL makes a browser reject all of them.
   public static @Nullable TurnUrl parse(String text) {
     Matcher url = FORM.matcher(text);
     if (!url.matches()) {

@@ -1,4 +1,4 @@
-/** The hybrid logical clock (HLC), whose timestamps order records across nodes. */
+/// The hybrid logical clock (HLC), whose timestamps order records across nodes.
 @NullMarked
 package dev.parley.protocol.clock;
 

@@ -11,21 +11,17 @@ import dev.parley.base.MalformedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/**
- * Jackson's CBOR parser, for what is neither signed nor fingerprinted: the frames of sync and the
- * envelopes of gossip. Maps and arrays end by themselves after their last entry.
- *
- * <p>Jackson reads all of CBOR, and has no limit for byte strings or for chains of tags. So the
- * head of each item is {@linkplain CborReader#skipHead checked} before Jackson gets to it.
- */
+/// Jackson's CBOR parser, for what is neither signed nor fingerprinted: the frames of sync and the
+/// envelopes of gossip. Maps and arrays end by themselves after their last entry.
+///
+/// Jackson reads all of CBOR, and has no limit for byte strings or for chains of tags. So the head
+/// of each item is [checked][CborReader#skipHead] before Jackson gets to it.
 public final class CborInput implements AutoCloseable {
 
   private static final int KEY_BYTES = 64;
 
-  /**
-   * Disables Jackson's shared symbol table, since keys are untrusted. The nesting limit allows one
-   * extra level for an envelope.
-   */
+  /// Disables Jackson's shared symbol table, since keys are untrusted. The nesting limit allows one
+  /// extra level for an envelope.
   private static final CBORFactory FACTORY =
       CBORFactory.builder()
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
@@ -52,19 +48,19 @@ public final class CborInput implements AutoCloseable {
     }
   }
 
-  /** Reads a map header, and returns its number of entries. */
+  /// Reads a map header, and returns its number of entries.
   public int map() {
     expect(JsonToken.START_OBJECT, 0);
     return parser.getParsingContext().getExpectedLength();
   }
 
-  /** Reads an array header, and returns its number of items. */
+  /// Reads an array header, and returns its number of items.
   public int array() {
     expect(JsonToken.START_ARRAY, 0);
     return parser.getParsingContext().getExpectedLength();
   }
 
-  /** The key of a map's next entry. */
+  /// The key of a map's next entry.
   public String key() {
     // Require a text key, since Jackson would coerce a number or a byte string.
     require(heads.isText());
@@ -77,7 +73,7 @@ public final class CborInput implements AutoCloseable {
     return read(CBORParser::getLongValue);
   }
 
-  /** An unsigned integer of at most {@code max}. */
+  /// An unsigned integer of at most `max`.
   public int uint(int max) {
     long value = uint();
     if (value > max) {
@@ -101,7 +97,7 @@ public final class CborInput implements AutoCloseable {
     return read(CBORParser::getBooleanValue);
   }
 
-  /** Skips the value of an unknown key. */
+  /// Skips the value of an unknown key.
   public void skip() {
     for (long items = 1; items > 0; items--) {
       if (next(Integer.MAX_VALUE).isStructStart()) {
@@ -111,17 +107,17 @@ public final class CborInput implements AutoCloseable {
     }
   }
 
-  /** Hands the unread bytes to the reader of records. This input cannot be used afterwards. */
+  /// Hands the unread bytes to the reader of records. This input cannot be used afterwards.
   public CborReader rest() {
     return heads;
   }
 
-  /** Throws if there are trailing bytes. */
+  /// Throws if there are trailing bytes.
   public void end() {
     heads.end();
   }
 
-  /** Releases Jackson's recycled buffers. */
+  /// Releases Jackson's recycled buffers.
   @Override
   public void close() {
     try {

@@ -13,11 +13,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Jackson's CBOR generator, reduced to the calls that give the canonical form. Left to itself,
- * Jackson writes maps and arrays without a length, and long texts in chunks. Here each has its
- * length in front, and Jackson checks that maps and arrays get as many entries as they declare.
- */
+/// Jackson's CBOR generator, reduced to the calls that give the canonical form. Left to itself,
+/// Jackson writes maps and arrays without a length, and long texts in chunks. Here each has its
+/// length in front, and Jackson checks that maps and arrays get as many entries as they declare.
 public final class CborOutput {
 
   private static final CBORFactory FACTORY = new CBORFactory();
@@ -38,24 +36,24 @@ public final class CborOutput {
     }
   }
 
-  /** Begins a map, which lasts until {@link #end} or the end of the output. */
+  /// Begins a map, which lasts until [#end] or the end of the output.
   public CborOutput map(int entries) {
     return write(out -> out.writeStartObject(null, entries));
   }
 
-  /** Begins an array, which lasts until {@link #end} or the end of the output. */
+  /// Begins an array, which lasts until [#end] or the end of the output.
   public CborOutput array(int items) {
     return write(out -> out.writeStartArray(null, items));
   }
 
-  /** A whole array, of which {@code item} writes each item. */
+  /// A whole array, of which `item` writes each item.
   public <T> CborOutput array(Collection<T> items, Consumer<T> item) {
     array(items.size());
     items.forEach(item);
     return end();
   }
 
-  /** Ends the innermost map or array. */
+  /// Ends the innermost map or array.
   public CborOutput end() {
     return write(
         generator.getOutputContext().inArray()
@@ -63,12 +61,12 @@ public final class CborOutput {
             : CBORGenerator::writeEndObject);
   }
 
-  /** The key of a map's next entry: a short name. */
+  /// The key of a map's next entry: a short name.
   public CborOutput key(String name) {
     return write(out -> out.writeFieldName(name));
   }
 
-  /** Writes a pre-encoded map key. */
+  /// Writes a pre-encoded map key.
   public CborOutput key(SerializableString name) {
     return write(out -> out.writeFieldName(name));
   }
@@ -92,9 +90,7 @@ public final class CborOutput {
     return text(value.getBytes(StandardCharsets.UTF_8));
   }
 
-  /**
-   * Writes a text string from UTF-8 bytes, which Jackson does not chunk as it does a long String.
-   */
+  /// Writes a text string from UTF-8 bytes, which Jackson does not chunk as it does a long String.
   public CborOutput text(byte[] utf8) {
     return write(out -> out.writeUTF8String(utf8, 0, utf8.length));
   }
@@ -107,13 +103,13 @@ public final class CborOutput {
     return write(CBORGenerator::writeNull);
   }
 
-  /** Ends all open maps and arrays, and the output. */
+  /// Ends all open maps and arrays, and the output.
   public byte[] toArray() {
     write(CBORGenerator::close);
     return bytes.toByteArray();
   }
 
-  /** Appends pre-encoded CBOR items, and returns the finished output. */
+  /// Appends pre-encoded CBOR items, and returns the finished output.
   public byte[] toArray(List<byte[]> lastItems) {
     // Disable auto-closing, whose item count would miss the pre-encoded items.
     generator.disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);
@@ -122,10 +118,8 @@ public final class CborOutput {
     return bytes.toByteArray();
   }
 
-  /**
-   * Calls the generator. The output is in memory, so a failure means that calls came in a wrong
-   * order or number.
-   */
+  /// Calls the generator. The output is in memory, so a failure means that calls came in a wrong
+  /// order or number.
   private CborOutput write(Write call) {
     try {
       call.to(generator);

@@ -4,18 +4,16 @@ import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 import java.util.Arrays;
 
-/**
- * Reads signed records: unsigned integers, byte and text strings, arrays, maps, booleans and null,
- * all of definite length and shortest form. A declared length is compared with the remaining bytes
- * before memory is allocated for it.
- *
- * <p>Jackson cannot do this job. Digests and fingerprints are computed over bytes, but Jackson
- * accepts many encodings of one value, and decodes texts into Strings without refusing all invalid
- * UTF-8. For everything else there is {@link CborInput}.
- */
+/// Reads signed records: unsigned integers, byte and text strings, arrays, maps, booleans and null,
+/// all of definite length and shortest form. A declared length is compared with the remaining bytes
+/// before memory is allocated for it.
+///
+/// Jackson cannot do this job. Digests and fingerprints are computed over bytes, but Jackson
+/// accepts many encodings of one value, and decodes texts into Strings without refusing all invalid
+/// UTF-8. For everything else there is [CborInput].
 public final class CborReader {
 
-  /** The deepest nesting of maps and arrays. */
+  /// The deepest nesting of maps and arrays.
   public static final int MAX_DEPTH = 4;
 
   private static final int UINT = 0;
@@ -41,12 +39,12 @@ public final class CborReader {
     this.end = offset + length;
   }
 
-  /** Reads a map header, and returns its number of entries. */
+  /// Reads a map header, and returns its number of entries.
   public int map() {
     return count(MAP, 2);
   }
 
-  /** Reads an array header, and returns its number of items. */
+  /// Reads an array header, and returns its number of items.
   public int array() {
     return count(ARRAY, 1);
   }
@@ -55,7 +53,7 @@ public final class CborReader {
     return head(UINT);
   }
 
-  /** An unsigned integer of at most {@code max}. */
+  /// An unsigned integer of at most `max`.
   public int uint(int max) {
     long value = head(UINT);
     if (value > max) {
@@ -70,14 +68,14 @@ public final class CborReader {
     return Arrays.copyOfRange(in, at - length, at);
   }
 
-  /** Reads a text string without validating its UTF-8, for data that was validated before. */
+  /// Reads a text string without validating its UTF-8, for data that was validated before.
   public byte[] trustedUtf8(int maxLength) {
     int length = length(TEXT, maxLength);
     at += length;
     return Arrays.copyOfRange(in, at - length, at);
   }
 
-  /** A text string as UTF-8 bytes, which are checked. */
+  /// A text string as UTF-8 bytes, which are checked.
   public byte[] textUtf8(int maxLength) {
     int length = length(TEXT, maxLength);
     Utf8.check(in, at, length, "cbor");
@@ -91,10 +89,8 @@ public final class CborReader {
     return Utf8.decode(in, at - length, length, "cbor");
   }
 
-  /**
-   * Reads a map key and returns its index in {@code names}, or -1 for an unknown one. It tries
-   * index {@code hint} first, so keys in canonical order need one comparison.
-   */
+  /// Reads a map key and returns its index in `names`, or -1 for an unknown one. It tries index
+  /// `hint` first, so keys in canonical order need one comparison.
   public int key(byte[][] names, int hint) {
     int length = length(TEXT, 64);
     int from = at;
@@ -119,7 +115,7 @@ public final class CborReader {
     throw malformed("has an item of another type than expected");
   }
 
-  /** Whether the next item is null, which is then consumed. */
+  /// Whether the next item is null, which is then consumed.
   public boolean nil() {
     return next(NULL);
   }
@@ -132,7 +128,7 @@ public final class CborReader {
     return false;
   }
 
-  /** Skips one item of any allowed type. */
+  /// Skips one item of any allowed type.
   public void skip() {
     skip(MAX_DEPTH - 1);
   }
@@ -152,12 +148,10 @@ public final class CborReader {
     }
   }
 
-  /**
-   * Checks the next item without copying anything, and moves past it; past a map or an array only
-   * to its first entry.
-   *
-   * @param maxLength the longest string
-   */
+  /// Checks the next item without copying anything, and moves past it; past a map or an array only
+  /// to its first entry.
+  ///
+  /// @param maxLength the longest string
   void skipHead(int maxLength) {
     switch (major()) {
       case BYTES -> skipString(BYTES, maxLength);
@@ -202,7 +196,7 @@ public final class CborReader {
     return at == end;
   }
 
-  /** Throws if there are trailing bytes. */
+  /// Throws if there are trailing bytes.
   public void end() {
     if (at != end) {
       throw malformed("has trailing bytes");

@@ -17,10 +17,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads a JSON object from a request body, field by field. Rejects unknown and repeated fields,
- * wrong types, and anything after the object. Errors name the path of the field.
- */
+/// Reads a JSON object from a request body, field by field. Rejects unknown and repeated fields,
+/// wrong types, and anything after the object. Errors name the path of the field.
 public final class JsonReader implements AutoCloseable {
 
   private static final int MAX_DEPTH = 4;
@@ -39,7 +37,7 @@ public final class JsonReader implements AutoCloseable {
                   .build())
           .build();
 
-  /** Creates the exception for an invalid field, in the terms of the reader's caller. */
+  /// Creates the exception for an invalid field, in the terms of the reader's caller.
   public interface Errors {
     RuntimeException invalid(String path, String reason);
   }
@@ -54,7 +52,7 @@ public final class JsonReader implements AutoCloseable {
     this.errors = errors;
   }
 
-  /** Opens a body and enters its object. */
+  /// Opens a body and enters its object.
   public static JsonReader open(byte[] body, Errors errors) {
     // Jackson also accepts UTF-16 and UTF-32; JSON in UTF-8 begins with two ASCII characters.
     if (body.length < 2 || body[0] <= 0 || body[1] == 0) {
@@ -69,7 +67,7 @@ public final class JsonReader implements AutoCloseable {
     }
   }
 
-  /** The name of the next field, null at the end of the object. */
+  /// The name of the next field, null at the end of the object.
   public @Nullable String nextField() {
     JsonToken token = next();
     if (token == JsonToken.FIELD_NAME) {
@@ -82,7 +80,7 @@ public final class JsonReader implements AutoCloseable {
     return null;
   }
 
-  /** Reads an object; {@code fields} reads it field by field. */
+  /// Reads an object; `fields` reads it field by field.
   public <T> T object(Supplier<T> fields) {
     expect(next(), JsonToken.START_OBJECT, "must be an object");
     String outer = prefix;
@@ -92,7 +90,7 @@ public final class JsonReader implements AutoCloseable {
     return value;
   }
 
-  /** Reads an array of at most {@code max} objects; {@code item} reads one field by field. */
+  /// Reads an array of at most `max` objects; `item` reads one field by field.
   public void objects(int max, Runnable item) {
     String arrayName = name;
     expect(next(), JsonToken.START_ARRAY, "must be an array");
@@ -113,7 +111,7 @@ public final class JsonReader implements AutoCloseable {
     name = arrayName;
   }
 
-  /** Reads an array of at most {@code max} strings. */
+  /// Reads an array of at most `max` strings.
   public <T> List<T> strings(int max, Function<String, T> parser) {
     expect(next(), JsonToken.START_ARRAY, "must be an array");
     List<T> items = new ArrayList<>();
@@ -131,7 +129,7 @@ public final class JsonReader implements AutoCloseable {
     return items;
   }
 
-  /** Skips the value of the current field. */
+  /// Skips the value of the current field.
   public void skip() {
     next();
     try {
@@ -141,7 +139,7 @@ public final class JsonReader implements AutoCloseable {
     }
   }
 
-  /** Returns the byte offset of the current token in the body. */
+  /// Returns the byte offset of the current token in the body.
   public int offset() {
     return (int) parser.currentTokenLocation().getByteOffset();
   }
@@ -159,7 +157,7 @@ public final class JsonReader implements AutoCloseable {
     return text();
   }
 
-  /** Reads a string, and converts it with {@code parser}. */
+  /// Reads a string, and converts it with `parser`.
   public <T> T parsed(Function<String, T> parser) {
     try {
       return parser.apply(string());
@@ -176,7 +174,7 @@ public final class JsonReader implements AutoCloseable {
     }
   }
 
-  /** The value whose {@code toString} is the current string. */
+  /// The value whose `toString` is the current string.
   public <T> T oneOf(List<T> allowed) {
     String text = string();
     for (T value : allowed) {
@@ -187,7 +185,7 @@ public final class JsonReader implements AutoCloseable {
     throw invalid("must be one of " + allowed);
   }
 
-  /** Reads an integer, and accepts forms such as {@code 1.0}. */
+  /// Reads an integer, and accepts forms such as `1.0`.
   public long number(long min, long max) {
     JsonToken token = next();
     try {
@@ -213,12 +211,12 @@ public final class JsonReader implements AutoCloseable {
     throw invalid("must be " + min + " to " + max);
   }
 
-  /** A number below 2^63 as a decimal string. */
+  /// A number below 2^63 as a decimal string.
   public long decimal() {
     return Hlc.parse(string(), prefix + name);
   }
 
-  /** Base64 in the standard alphabet, padded. */
+  /// Base64 in the standard alphabet, padded.
   public Bytes base64(int maxBytes) {
     String text = string();
     if (text.length() > (maxBytes + 2) / 3 * 4) {
@@ -239,17 +237,17 @@ public final class JsonReader implements AutoCloseable {
     return invalid("is not a field of this request");
   }
 
-  /** The error for an invalid value of the current field. */
+  /// The error for an invalid value of the current field.
   public RuntimeException invalid(String message) {
     return invalid(name, message);
   }
 
-  /** The error for an invalid field of the current object. */
+  /// The error for an invalid field of the current object.
   public RuntimeException invalid(String field, String message) {
     return errors.invalid(prefix + field, message);
   }
 
-  /** Returns the value of a required field, or throws if it is null. */
+  /// Returns the value of a required field, or throws if it is null.
   @Contract("null, _ -> fail")
   public <T> T required(@Nullable T value, String field) {
     if (value == null) {
@@ -258,7 +256,7 @@ public final class JsonReader implements AutoCloseable {
     return value;
   }
 
-  /** The path of a field of the current object. */
+  /// The path of a field of the current object.
   public String path(String field) {
     return prefix + field;
   }

@@ -19,7 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Writes JSON into memory with Jackson's generator, in the API's formats for bytes and numbers. */
+/// Writes JSON into memory with Jackson's generator, in the API's formats for bytes and numbers.
 public final class JsonWriter {
 
   private static final JsonFactory FACTORY =
@@ -39,7 +39,7 @@ public final class JsonWriter {
   private final JsonGenerator generator;
   private boolean keepsUnpairedSurrogates;
 
-  /** The buffer for hex digits, reused for all values. */
+  /// The buffer for hex digits, reused for all values.
   private byte[] digits = {};
 
   public JsonWriter(int expectedSize) {
@@ -51,10 +51,8 @@ public final class JsonWriter {
     }
   }
 
-  /**
-   * Returns a writer whose strings are exactly those of JavaScript's JSON.stringify, because that
-   * text is hashed. It escapes unpaired surrogates instead of replacing them.
-   */
+  /// Returns a writer whose strings are exactly those of JavaScript's JSON.stringify, because that
+  /// text is hashed. It escapes unpaired surrogates instead of replacing them.
   public static JsonWriter likeJavaScript(int expectedSize) {
     JsonWriter json = new JsonWriter(expectedSize);
     json.keepsUnpairedSurrogates = true;
@@ -101,7 +99,7 @@ public final class JsonWriter {
     return name(name).address(value);
   }
 
-  /** Writes a field with an array of hashes. */
+  /// Writes a field with an array of hashes.
   public JsonWriter hashes(String name, List<Hash> hashes) {
     name(name).array();
     hashes.forEach(this::hex);
@@ -114,10 +112,8 @@ public final class JsonWriter {
         : utf8(value.getBytes(StandardCharsets.UTF_8));
   }
 
-  /**
-   * Quotes a string, escaping only unpaired surrogates. Uses a character generator, since a byte
-   * generator escapes pairs too.
-   */
+  /// Quotes a string, escaping only unpaired surrogates. Uses a character generator, since a byte
+  /// generator escapes pairs too.
   private static String quoteWithSurrogates(String value) throws IOException {
     StringWriter quoted = new StringWriter();
     try (JsonGenerator characters = FACTORY.createGenerator(quoted)) {
@@ -128,7 +124,7 @@ public final class JsonWriter {
         .replaceAll(found -> "\\\\u" + HEX.toHexDigits(found.group().charAt(0)));
   }
 
-  /** Writes a string from UTF-8 bytes. */
+  /// Writes a string from UTF-8 bytes.
   public JsonWriter utf8(byte[] value) {
     return write(() -> generator.writeUTF8String(value, 0, value.length));
   }
@@ -141,7 +137,7 @@ public final class JsonWriter {
     return hex("0x", value);
   }
 
-  /** Writes hex digits without creating a string, since they are half of a page of messages. */
+  /// Writes hex digits without creating a string, since they are half of a page of messages.
   private JsonWriter hex(String prefix, Bytes value) {
     int length = prefix.length() + 2 * value.length();
     if (digits.length < length) {
@@ -162,7 +158,7 @@ public final class JsonWriter {
     return utf8(Base64.getEncoder().encode(value.view()));
   }
 
-  /** Writes a long as a decimal string, since a JavaScript number would lose precision. */
+  /// Writes a long as a decimal string, since a JavaScript number would lose precision.
   public JsonWriter decimal(long value) {
     return string(Long.toString(value));
   }
@@ -183,7 +179,7 @@ public final class JsonWriter {
     return write(generator::writeNull);
   }
 
-  /** Writes a pre-encoded JSON value. */
+  /// Writes a pre-encoded JSON value.
   public JsonWriter json(Bytes value) {
     return write(() -> {
       // The generator takes no raw bytes, so it writes only the separator.
@@ -197,13 +193,13 @@ public final class JsonWriter {
     return out.size() + generator.getOutputBuffered();
   }
 
-  /** Returns the output. Nothing may be written after this call. */
+  /// Returns the output. Nothing may be written after this call.
   public byte[] toBytes() {
     write(generator::close);
     return out.toByteArray();
   }
 
-  /** The output so far. */
+  /// The output so far.
   @Override
   public String toString() {
     write(generator::flush);

@@ -1,4 +1,4 @@
-/** Streaming readers and writers for CBOR and JSON. */
+/// Streaming readers and writers for CBOR and JSON.
 @NullMarked
 package dev.parley.protocol.codec;
 

@@ -13,10 +13,8 @@ import dev.parley.protocol.records.Message;
 import dev.parley.protocol.signal.Signal;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Records as the HTTP API lists them, in responses and in events. The readers check sizes and ids,
- * but no signature. The writers are on the node's path of every read and delivery, so they stream.
- */
+/// Records as the HTTP API lists them, in responses and in events. The readers check sizes and ids,
+/// but no signature. The writers are on the node's path of every read and delivery, so they stream.
 public final class ApiJson {
 
   private ApiJson() {}
@@ -39,25 +37,23 @@ public final class ApiJson {
     return message;
   }
 
-  /** Writes a directive as an object of its own. A request to send a message has these fields. */
+  /// Writes a directive as an object of its own. A request to send a message has these fields.
   public static void writeDirective(JsonWriter json, Directive directive) {
     json.object();
     RecordFields.writeDirective(json, directive);
     json.end();
   }
 
-  /** Writes an op for the list of its group, without the chat id. */
+  /// Writes an op for the list of its group, without the chat id.
   public static void writeOp(JsonWriter json, MemberOp op) {
     json.object();
     writeOpFields(json, op);
     json.end();
   }
 
-  /**
-   * Writes an op as an event.
-   *
-   * @param standing the receiver's role after the op, null if not a member
-   */
+  /// Writes an op as an event.
+  ///
+  /// @param standing the receiver's role after the op, null if not a member
   public static void writeOpEvent(JsonWriter json, MemberOp op, @Nullable Role standing) {
     json.object().field("chat_id", op.chat());
     writeOpFields(json, op);
@@ -110,7 +106,7 @@ public final class ApiJson {
         RecordFields.readSignedWithoutHlc(in, "author"));
   }
 
-  /** Writes a read position as a field of the current object; nothing if it is null. */
+  /// Writes a read position as a field of the current object; nothing if it is null.
   public static void writePosition(JsonWriter json, String name, @Nullable ReadPosition read) {
     if (read != null) {
       json.name(name).object().name("position").decimal(read.position());

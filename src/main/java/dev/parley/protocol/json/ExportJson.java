@@ -14,15 +14,15 @@ import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.Signed;
 import dev.parley.protocol.records.SignedRecord;
 
-/** A record as one line of an export file. The fields have the names of the HTTP API. */
+/// A record as one line of an export file. The fields have the names of the HTTP API.
 public final class ExportJson {
 
-  /** The field that tells the kinds of line apart. */
+  /// The field that tells the kinds of line apart.
   public static final String TYPE = "type";
 
   private ExportJson() {}
 
-  /** Returns a record's line, without the line feed. */
+  /// Returns a record's line, without the line feed.
   public static byte[] write(SignedRecord record) {
     JsonWriter json = new JsonWriter(768 + 2 * record.contentBytes()).object();
     json.field(TYPE, record.domain().kind());
@@ -39,11 +39,9 @@ public final class ExportJson {
     return json.end().toBytes();
   }
 
-  /**
-   * Reads a line whose type has been taken. Checks its sizes and ids, but not its signature.
-   *
-   * @throws MalformedException if a field is invalid, missing or unknown
-   */
+  /// Reads a line whose type has been taken. Checks its sizes and ids, but not its signature.
+  ///
+  /// @throws MalformedException if a field is invalid, missing or unknown
   public static SignedRecord read(Domain domain, StrictFields in) {
     Signed signed = RecordFields.readSigned(in, "author");
     SignedRecord record =

@@ -18,18 +18,16 @@ import dev.parley.protocol.records.Terms;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * The add by which a newcomer joins with a link: {@code {chat_id, kind, role?, prev, terms?, ts,
- * sig, sig_version?}}. The request implies the author, the target and the origin.
- */
+/// The add by which a newcomer joins with a link: `{chat_id, kind, role?, prev, terms?, ts, sig,
+/// sig_version?}`. The request implies the author, the target and the origin.
 public final class JoinOpJson {
 
-  /** The size of a consent with its type and length, which leaves no room for another term. */
+  /// The size of a consent with its type and length, which leaves no room for another term.
   private static final int CONSENT_TERM_BYTES = 3 + Signature.LENGTH;
 
   private JoinOpJson() {}
 
-  /** Writes an add that is signed with {@link SigningString#PLAIN}, the default version. */
+  /// Writes an add that is signed with [SigningString#PLAIN], the default version.
   public static void write(JsonWriter json, MemberOp add) {
     json.object().field("role", add.role().toString()).field("kind", add.kind().toString());
     RecordFields.writeDetails(json, add);
@@ -37,11 +35,9 @@ public final class JoinOpJson {
     json.field("chat_id", add.chat()).end();
   }
 
-  /**
-   * Reads the fields of the current object. Does not verify the signature.
-   *
-   * @return the add as a function of its author, the link, which may come later in the body
-   */
+  /// Reads the fields of the current object. Does not verify the signature.
+  ///
+  /// @return the add as a function of its author, the link, which may come later in the body
   public static Function<Address, MemberOp> read(JsonReader in, Address newcomer, NodeId node) {
     Hash chat = null;
     ChatKind kind = null;

@@ -21,15 +21,13 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The fields that several JSON forms of a record share. The forms order them differently, so each
- * writes its own sequence of these groups of fields.
- */
+/// The fields that several JSON forms of a record share. The forms order them differently, so each
+/// writes its own sequence of these groups of fields.
 final class RecordFields {
 
   private RecordFields() {}
 
-  /** Writes what a message says. A new field of a message belongs here and in the reader below. */
+  /// Writes what a message says. A new field of a message belongs here and in the reader below.
   static void writeContent(JsonWriter json, Message message) {
     json.field("msg_type", message.type()).name("text").utf8(message.textUtf8());
     if (!message.control().isEmpty()) {
@@ -71,18 +69,18 @@ final class RecordFields {
         in.has("until") ? in.number("until") : 0);
   }
 
-  /** Writes what an op does, and to whom. */
+  /// Writes what an op does, and to whom.
   static void writeAction(JsonWriter json, MemberOp op) {
     json.field("op", op.type().toString()).field("target", op.target());
     json.field("role", op.role().toString());
   }
 
-  /** Writes those optional fields of an op that are not empty. */
+  /// Writes those optional fields of an op that are not empty.
   static void writeDetails(JsonWriter json, MemberOp op) {
     writeDetails(json, op, !op.title().isEmpty());
   }
 
-  /** Writes the optional fields of an op, for a form that may have an empty title. */
+  /// Writes the optional fields of an op, for a form that may have an empty title.
   static void writeDetails(JsonWriter json, MemberOp op, boolean withTitle) {
     if (!op.nonce().isEmpty()) {
       json.field("nonce", op.nonce());
@@ -134,22 +132,20 @@ final class RecordFields {
     return in.has("peer") ? in.parsed("peer", Address::parse) : null;
   }
 
-  /** Writes the signed time and the HLC timestamp. */
+  /// Writes the signed time and the HLC timestamp.
   static void writeTimes(JsonWriter json, Signed signed) {
     json.field("ts", signed.originTs()).name("hlc").decimal(signed.hlc());
   }
 
-  /** Writes the signature, and the node that it was made for. */
+  /// Writes the signature, and the node that it was made for.
   static void writeSignature(JsonWriter json, Signed signed) {
     json.field("origin", signed.origin().toString());
     json.field("sig", signed.requireSignature()).field("sig_version", signed.version());
   }
 
-  /**
-   * Reads the author, the times and the signature of a record.
-   *
-   * @param author the name of the author's field
-   */
+  /// Reads the author, the times and the signature of a record.
+  ///
+  /// @param author the name of the author's field
   static Signed readSigned(FieldSource in, String author) {
     return readSignedWithoutHlc(in, author).withHlc(Hlc.parse(in.text("hlc"), "hlc"));
   }

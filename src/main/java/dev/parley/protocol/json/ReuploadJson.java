@@ -6,10 +6,8 @@ import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.SignedRecord;
 
-/**
- * A message or an op in the body of {@code POST /records}. It has the fields of an export's line,
- * except for the type.
- */
+/// A message or an op in the body of `POST /records`. It has the fields of an export's line, except
+/// for the type.
 public final class ReuploadJson {
 
   private ReuploadJson() {}
@@ -18,7 +16,7 @@ public final class ReuploadJson {
     ApiJson.writeMessage(json, message);
   }
 
-  /** Writes an op as its author has submitted it, and adds what that request only implied. */
+  /// Writes an op as its author has submitted it, and adds what that request only implied.
   public static void writeOp(JsonWriter json, MemberOp op) {
     json.object();
     SubmittedOpJson.writeFields(json, op);
@@ -26,11 +24,9 @@ public final class ReuploadJson {
     json.name("hlc").decimal(op.hlc()).field("origin", op.signed().origin().toString()).end();
   }
 
-  /**
-   * Reads a record. Checks its sizes and ids, but not its signature.
-   *
-   * @throws MalformedException if a field is invalid, missing or unknown
-   */
+  /// Reads a record. Checks its sizes and ids, but not its signature.
+  ///
+  /// @throws MalformedException if a field is invalid, missing or unknown
   public static SignedRecord read(Domain domain, byte[] json) {
     return ExportJson.read(domain, StrictFields.parse(json));
   }

@@ -16,14 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/**
- * The fields of an export's line or of a re-uploaded record: a JSON object of strings, integers and
- * short arrays of strings. Each field can be taken once. All methods throw {@link
- * MalformedException}.
- */
+/// The fields of an export's line or of a re-uploaded record: a JSON object of strings, integers
+/// and short arrays of strings. Each field can be taken once. All methods throw
+/// [MalformedException].
 public final class StrictFields implements FieldSource {
 
-  /** An upper bound on the fields of a valid line. */
+  /// An upper bound on the fields of a valid line.
   private static final int MAX_FIELDS = 32;
 
   private static final JsonFactory JSON =
@@ -142,7 +140,7 @@ public final class StrictFields implements FieldSource {
     return (int) value;
   }
 
-  /** Rejects unread fields, since no signature covers them. */
+  /// Rejects unread fields, since no signature covers them.
   void end() {
     if (!values.isEmpty()) {
       throw new MalformedException(values.keySet().iterator().next(), "is an unknown field");

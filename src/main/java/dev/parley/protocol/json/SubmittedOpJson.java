@@ -19,10 +19,8 @@ import dev.parley.protocol.records.Terms;
 import java.util.HexFormat;
 import java.util.List;
 
-/**
- * An op as its author submits it to a group: {@code {op, target, role?, kind, nonce?, title?,
- * prev?, terms?, ts, sig, sig_version?}}. The request implies the chat, the author and the origin.
- */
+/// An op as its author submits it to a group: `{op, target, role?, kind, nonce?, title?, prev?,
+/// terms?, ts, sig, sig_version?}`. The request implies the chat, the author and the origin.
 public final class SubmittedOpJson {
 
   public static final List<ChatKind> GROUP_KINDS =
@@ -45,11 +43,9 @@ public final class SubmittedOpJson {
     json.field("sig", signed.requireSignature()).field("sig_version", signed.version());
   }
 
-  /**
-   * Reads the fields of the current object. Does not verify the signature.
-   *
-   * @throws MalformedException if each field is valid, but together they are no op of this chat
-   */
+  /// Reads the fields of the current object. Does not verify the signature.
+  ///
+  /// @throws MalformedException if each field is valid, but together they are no op of this chat
   public static MemberOp read(JsonReader in, Hash chat, Address author, NodeId node) {
     OpType type = null;
     Address target = null;

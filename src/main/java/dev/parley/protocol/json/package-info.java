@@ -1,4 +1,4 @@
-/** The JSON forms of records, each with one class that writes and reads it. */
+/// The JSON forms of records, each with one class that writes and reads it.
 @NullMarked
 package dev.parley.protocol.json;
 

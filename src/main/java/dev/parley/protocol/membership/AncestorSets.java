@@ -3,7 +3,7 @@ package dev.parley.protocol.membership;
 import java.util.Arrays;
 import java.util.List;
 
-/** Finds the ancestors of up to 64 ops in one pass over a graph, with one bit for each op. */
+/// Finds the ancestors of up to 64 ops in one pass over a graph, with one bit for each op.
 final class AncestorSets {
 
   static final int AT_ONCE = Long.SIZE;
@@ -18,12 +18,10 @@ final class AncestorSets {
     bits = new long[graph.size()];
   }
 
-  /**
-   * Marks the given ops and their ancestors, replacing earlier marks.
-   *
-   * @param ops graph indexes in ascending order
-   * @param lowest the lowest index that will be queried
-   */
+  /// Marks the given ops and their ancestors, replacing earlier marks.
+  ///
+  /// @param ops graph indexes in ascending order
+  /// @param lowest the lowest index that will be queried
   void mark(List<Integer> ops, int lowest) {
     last = ops.getLast();
     all = -1L >>> AT_ONCE - ops.size();
@@ -40,7 +38,7 @@ final class AncestorSets {
     }
   }
 
-  /** Whether an op is the i-th marked op, or one of its ancestors. */
+  /// Whether an op is the i-th marked op, or one of its ancestors.
   boolean isBefore(int op, int i) {
     return op <= last && (bits[op] >>> i & 1) != 0;
   }

@@ -12,18 +12,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Resolves bans: removals that also revoke joins which are not among their ancestors. Without that
- * rule, a removed user could return by signing a new join with an old invite link. Ops are
- * identified by their index in the graph.
- */
+/// Resolves bans: removals that also revoke joins which are not among their ancestors. Without that
+/// rule, a removed user could return by signing a new join with an old invite link. Ops are
+/// identified by their index in the graph.
 final class Bans {
 
   private final GroupGraph graph;
   private final boolean isListed;
   private final AncestorSets ancestorSets;
 
-  /** The bans in force for each user, the earliest first. */
+  /// The bans in force for each user, the earliest first.
   private final Map<Address, List<Integer>> byTarget;
 
   Bans(GroupGraph graph, BitSet byAdmins) {
@@ -50,7 +48,7 @@ final class Bans {
     return all;
   }
 
-  /** Returns the earliest ban of each join that has one. */
+  /// Returns the earliest ban of each join that has one.
   Map<Integer, Integer> revokersOf(BitSet limitedOps) {
     if (graph.op(0).kind() == ChatKind.NETWORK) {
       // The target of a roster's ban is locked out whatever joins it has.
@@ -73,10 +71,8 @@ final class Bans {
     return revokers;
   }
 
-  /**
-   * Lifts the bans from which an admin's add descends. Nothing else lifts a ban in a listed group,
-   * whose link is public.
-   */
+  /// Lifts the bans from which an admin's add descends. Nothing else lifts a ban in a listed group,
+  /// whose link is public.
   private void liftBy(List<Integer> adminsAdds) {
     for (List<Integer> adds : Chunks.of(adminsAdds, AncestorSets.AT_ONCE)) {
       ancestorSets.mark(adds, 0);

@@ -3,19 +3,17 @@ package dev.parley.protocol.membership;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 
-/**
- * A role granted by an authorized Add or Create, and the period in which it was valid.
- *
- * @param seniority the seniority of the op in its group
- * @param role the role that the op gave its target
- * @param by the op's author
- * @param from the time at which the grant took effect
- * @param until the time at which another op revoked it, {@link #OPEN} if none did
- * @param removed whether another user revoked it
- * @param hasAuthority whether the grant can still authorize its target's ops. An admin who has left
- *     keeps this authority until a more senior admin acts, because another device may not know of
- *     the leave
- */
+/// A role granted by an authorized Add or Create, and the period in which it was valid.
+///
+/// @param seniority the seniority of the op in its group
+/// @param role the role that the op gave its target
+/// @param by the op's author
+/// @param from the time at which the grant took effect
+/// @param until the time at which another op revoked it, [#OPEN] if none did
+/// @param removed whether another user revoked it
+/// @param hasAuthority whether the grant can still authorize its target's ops. An admin who has
+///   left keeps this authority until a more senior admin acts, because another device may not know
+///   of the leave
 public record Grant(
     Seniority seniority,
     Role role,
@@ -27,7 +25,7 @@ public record Grant(
 
   public static final long OPEN = Long.MAX_VALUE;
 
-  /** The grant of a new Add. */
+  /// The grant of a new Add.
   public static Grant of(Seniority seniority, GroupOp op, long from) {
     return new Grant(seniority, op.role(), op.author(), from, OPEN, false, op.makesAdmin());
   }
@@ -40,7 +38,7 @@ public record Grant(
     return role == Role.ADMIN;
   }
 
-  /** This grant, revoked by an op unless it was revoked earlier. It never ends before it begins. */
+  /// This grant, revoked by an op unless it was revoked earlier. It never ends before it begins.
   public Grant revokedBy(GroupOp op) {
     return op.hlc() < until
         ? new Grant(

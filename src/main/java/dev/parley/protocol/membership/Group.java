@@ -5,12 +5,10 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.records.Term;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The kind and title of a group. The kind never changes, because the chat id derives from it.
- *
- * @param allowsResponses whether it is a channel in which all members may send messages
- * @param isListed whether everybody in the network may join. Its creator is then a node
- */
+/// The kind and title of a group. The kind never changes, because the chat id derives from it.
+///
+/// @param allowsResponses whether it is a channel in which all members may send messages
+/// @param isListed whether everybody in the network may join. Its creator is then a node
 public record Group(ChatKind kind, String title, boolean allowsResponses, boolean isListed) {
 
   public static Group of(GroupOp create, String title) {
@@ -26,16 +24,14 @@ public record Group(ChatKind kind, String title, boolean allowsResponses, boolea
     return new Group(kind, next, allowsResponses, isListed);
   }
 
-  /**
-   * Whether a role may post: send files, and messages that increase unread counts.
-   *
-   * @param role null for a non-member
-   */
+  /// Whether a role may post: send files, and messages that increase unread counts.
+  ///
+  /// @param role null for a non-member
   public boolean mayWrite(@Nullable Role role) {
     return role == Role.ADMIN || role == Role.MEMBER && kind == ChatKind.GROUP;
   }
 
-  /** Whether a role may send any message, even if only a response in a channel. */
+  /// Whether a role may send any message, even if only a response in a channel.
   public boolean maySend(@Nullable Role role) {
     return mayWrite(role) || role == Role.MEMBER && allowsResponses;
   }

@@ -10,10 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The ops of one group as a directed acyclic graph, in topological order (oldest first). Each op
- * points to its parents. An op with missing ancestors is not in the graph yet.
- */
+/// The ops of one group as a directed acyclic graph, in topological order (oldest first). Each op
+/// points to its parents. An op with missing ancestors is not in the graph yet.
 public final class GroupGraph {
 
   private static final int[] NOTHING = {};
@@ -24,7 +22,7 @@ public final class GroupGraph {
   private final Seniority[] seniorities;
   private final int[][] prev;
 
-  /** Builds the graph from the ops of one group, in any order and without duplicates. */
+  /// Builds the graph from the ops of one group, in any order and without duplicates.
   public GroupGraph(Collection<GroupOp> unordered) {
     TopologicalSort sorter = new TopologicalSort(unordered);
     Integer[] order = sorter.inOrder();
@@ -49,7 +47,7 @@ public final class GroupGraph {
     }
   }
 
-  /** Returns the number of ops in the graph, excluding those with missing ancestors. */
+  /// Returns the number of ops in the graph, excluding those with missing ancestors.
   public int size() {
     return ops.size();
   }
@@ -58,12 +56,12 @@ public final class GroupGraph {
     return ops.get(index);
   }
 
-  /** Returns the topological index of an op, or -1 if it is not in the graph. */
+  /// Returns the topological index of an op, or -1 if it is not in the graph.
   public int indexOf(@Nullable Hash id) {
     return indexes.getOrDefault(id, -1);
   }
 
-  /** These ops and all their ancestors. */
+  /// These ops and all their ancestors.
   public BitSet withAncestors(BitSet ops) {
     BitSet all = (BitSet) ops.clone();
     for (int op = all.length() - 1; op > 0; op = all.previousSetBit(op - 1)) {
@@ -78,22 +76,22 @@ public final class GroupGraph {
     return seniorities[index];
   }
 
-  /** When an op takes effect. */
+  /// When an op takes effect.
   public long time(int index) {
     return ops.get(index).hlc();
   }
 
-  /** Returns the indexes of an op's parents. The caller must not change the array. */
+  /// Returns the indexes of an op's parents. The caller must not change the array.
   int[] prev(int index) {
     return prev[index];
   }
 
-  /** The ops with missing ancestors. */
+  /// The ops with missing ancestors.
   public List<GroupOp> waiting() {
     return waiting;
   }
 
-  /** A topological sort: an op is emitted as soon as all its parents have been. */
+  /// A topological sort: an op is emitted as soon as all its parents have been.
   private static final class TopologicalSort {
 
     final GroupOp[] ops;
@@ -101,7 +99,7 @@ public final class GroupGraph {
     final int[][] prev;
     private final int[] placed;
 
-    /** For each op, the number of its parents that are not sorted yet. */
+    /// For each op, the number of its parents that are not sorted yet.
     private final int[] missing;
 
     private int count;
@@ -127,7 +125,7 @@ public final class GroupGraph {
       }
     }
 
-    /** Fills {@link #prev}, and returns the reverse edges: the children of each op. */
+    /// Fills [#prev], and returns the reverse edges: the children of each op.
     private List<List<Integer>> link() {
       Map<Hash, Integer> known = new HashMap<>(2 * ops.length);
       List<List<Integer>> next = new ArrayList<>(ops.length);

@@ -12,10 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The part of a {@link MemberOp} that decides who is in a group: everything except its proof. This
- * saves memory, since a large group has many ops in memory at once.
- */
+/// The part of a [MemberOp] that decides who is in a group: everything except its proof. This saves
+/// memory, since a large group has many ops in memory at once.
 public record GroupOp(
     Hash id,
     Address author,
@@ -28,7 +26,7 @@ public record GroupOp(
     Terms terms,
     long hlc) {
 
-  /** Orders the ops that revoke the same Add; the first one determines the revocation time. */
+  /// Orders the ops that revoke the same Add; the first one determines the revocation time.
   static final Comparator<GroupOp> EARLIEST_FIRST =
       Comparator.comparingLong(GroupOp::hlc).thenComparing(GroupOp::id);
 
@@ -36,10 +34,8 @@ public record GroupOp(
     return of(op, op.terms());
   }
 
-  /**
-   * Converts an op without the terms of a create or set_title that do not affect authorization,
-   * since they may be large.
-   */
+  /// Converts an op without the terms of a create or set_title that do not affect authorization,
+  /// since they may be large.
   public static GroupOp withoutPicture(MemberOp op) {
     boolean hasTitle = op.type() == OpType.CREATE || op.type() == OpType.SET_TITLE;
     Terms deciding = Terms.NONE;
@@ -69,7 +65,7 @@ public record GroupOp(
     return type == OpType.CREATE;
   }
 
-  /** Whether the op makes its target a member or admin. */
+  /// Whether the op makes its target a member or admin.
   public boolean isAdd() {
     return type == OpType.ADD && !role.isLimited() || isCreate();
   }
@@ -78,53 +74,49 @@ public record GroupOp(
     return isAdd() && role == Role.ADMIN;
   }
 
-  /**
-   * Whether the op can revoke its target's role as member or admin: a Remove, or an Add as member.
-   */
+  /// Whether the op can revoke its target's role as member or admin: a Remove, or an Add as member.
   public boolean isRevoking() {
     return type == OpType.REMOVE && !role.isLimited() || type == OpType.ADD && role == Role.MEMBER;
   }
 
-  /** Whether the op's author gives up a role: by leaving, or by an Add of themselves as member. */
+  /// Whether the op's author gives up a role: by leaving, or by an Add of themselves as member.
   public boolean isSteppingDown() {
     return isRevoking() && target.equals(author);
   }
 
-  /** Whether the op's author steps down, or gives up a limited role. */
+  /// Whether the op's author steps down, or gives up a limited role.
   public boolean isGivingUp() {
     return (isRevoking() || type == OpType.REMOVE) && target.equals(author);
   }
 
-  /**
-   * Whether this op, if authorized, is a ban, which also revokes concurrent joins of its target. A
-   * removal by the node of a listed group is no ban, since it only mirrors the roster.
-   */
+  /// Whether this op, if authorized, is a ban, which also revokes concurrent joins of its target. A
+  /// removal by the node of a listed group is no ban, since it only mirrors the roster.
   public boolean isBanIn(GroupOp create) {
     boolean isByNode = create.terms.has(Term.LISTED) && author.equals(create.author);
     return type == OpType.REMOVE && !role.isLimited() && !target.equals(author) && !isByNode;
   }
 
-  /** The new key that a leave names. It has a meaning only in a roster. */
+  /// The new key that a leave names. It has a meaning only in a roster.
   public @Nullable Address successor() {
     return type == OpType.REMOVE && isSteppingDown() ? terms.address(Term.SUCCESSOR) : null;
   }
 
-  /** Whether this is a leave that names a successor. */
+  /// Whether this is a leave that names a successor.
   public boolean isLockOut() {
     return successor() != null;
   }
 
-  /** Returns the lost key that an invitation replaces. Meaningful only in a roster. */
+  /// Returns the lost key that an invitation replaces. Meaningful only in a roster.
   public @Nullable Address replaces() {
     return type == OpType.ADD && role == Role.INVITATION ? terms.address(Term.REPLACES) : null;
   }
 
-  /** Whether the op is a leave that requests an account deletion. Meaningful only in a roster. */
+  /// Whether the op is a leave that requests an account deletion. Meaningful only in a roster.
   public boolean requestsDeletion() {
     return type == OpType.REMOVE && isSteppingDown() && terms.has(Term.ERASE);
   }
 
-  /** Whether the op can revoke this grant of its target. */
+  /// Whether the op can revoke this grant of its target.
   public boolean canRevoke(Grant grant) {
     return isRevoking() && (type == OpType.REMOVE || grant.isAdmin());
   }

@@ -20,13 +20,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The merge function of the membership CRDT: computes a {@link GroupState} from all ops of a group.
- * The rules are in the protocol documentation, under "Group membership".
- *
- * <p>Ops are identified by their index in the graph. The resolver first authorizes the admins' ops,
- * which depend on nothing else, then the limited ops, and finally finds the revoked Adds.
- */
+/// The merge function of the membership CRDT: computes a [GroupState] from all ops of a group. The
+/// rules are in the protocol documentation, under "Group membership".
+///
+/// Ops are identified by their index in the graph. The resolver first authorizes the admins' ops,
+/// which depend on nothing else, then the limited ops, and finally finds the revoked Adds.
 final class GroupResolver {
 
   private static final int CREATE = 0;
@@ -36,25 +34,25 @@ final class GroupResolver {
   private static final int AFTER_ADD = 1;
   private static final int AFTER_TERMINATOR = 2;
 
-  /** The admin steps down in this op or in one of its ancestors. */
+  /// The admin steps down in this op or in one of its ancestors.
   private static final int STEPPED_DOWN = 4;
 
-  /** The admin steps down in an ancestor of this op. */
+  /// The admin steps down in an ancestor of this op.
   private static final int AFTER_STEPPING_DOWN = 8;
 
   private final GroupGraph graph;
   private final int size;
 
-  /** The first op that is not a Create. */
+  /// The first op that is not a Create.
   private final int first;
 
   private final Map<Address, List<Integer>> byAuthor = new HashMap<>();
   private final Map<Address, List<Integer>> byTarget = new HashMap<>();
 
-  /** For each op, the oldest Add that authorizes it, or {@link #NONE}. */
+  /// For each op, the oldest Add that authorizes it, or [#NONE].
   private final int[] authorizingAdd;
 
-  /** The Adds that have a terminator. */
+  /// The Adds that have a terminator.
   private final BitSet terminated = new BitSet();
 
   private final byte[] known;
@@ -114,16 +112,15 @@ final class GroupResolver {
         limitedAdds(limited, revoked));
   }
 
-  /** Whether the op is an authorized op of an admin. */
+  /// Whether the op is an authorized op of an admin.
   private boolean isAuthorized(int op) {
     return authorizingAdd[op] != NONE;
   }
 
   // Authorization of the admins' ops.
 
-  /**
-   * Decides which ops of an admin one Add authorizes, and records whether the Add has a terminator.
-   */
+  /// Decides which ops of an admin one Add authorizes, and records whether the Add has a
+  /// terminator.
   private void authorizeOpsBy(int add) {
     Address admin = graph.op(add).target();
     List<Integer> own = after(add, byAuthor.get(admin));
@@ -159,10 +156,8 @@ final class GroupResolver {
     return after;
   }
 
-  /**
-   * Returns the last op that could be a terminator. After the last op by or about an admin, there
-   * can be one only if the admin stepped down.
-   */
+  /// Returns the last op that could be a terminator. After the last op by or about an admin, there
+  /// can be one only if the admin stepped down.
   private int lastPossibleTerminator(List<Integer> own, @Nullable List<Integer> about) {
     for (int op : own) {
       if (graph.op(op).isSteppingDown()) {
@@ -172,10 +167,8 @@ final class GroupResolver {
     return about == null ? own.getFirst() : Math.max(own.getFirst(), about.getLast());
   }
 
-  /**
-   * Returns the terminators of an Add that do not descend from another of its terminators. Fills
-   * {@link #known} up to {@code last}.
-   */
+  /// Returns the terminators of an Add that do not descend from another of its terminators. Fills
+  /// [#known] up to `last`.
   private List<Integer> findTerminators(int add, Address admin, int last) {
     List<Integer> terminators = new ArrayList<>();
     Arrays.fill(known, add, last + 1, (byte) 0);
@@ -225,9 +218,8 @@ final class GroupResolver {
     return revocations.first();
   }
 
-  /**
-   * Whether an op revokes an earlier Add as member or admin. Records if it also terminates the Add.
-   */
+  /// Whether an op revokes an earlier Add as member or admin. Records if it also terminates the
+  /// Add.
   private boolean revokesRole(Revoker revoker, int add) {
     GroupOp op = revoker.op();
     boolean ofAdmin = graph.op(add).makesAdmin();

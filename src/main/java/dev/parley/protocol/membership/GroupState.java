@@ -18,21 +18,19 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state of a group, computed from its ops. It is a pure function of the set of ops (a CRDT), so
- * all nodes with the same ops have the same members, in whatever order the ops arrived.
- *
- * @param group null without a Create
- * @param titled the seniority of the op that set the title
- * @param heads the admins' ops that are not an ancestor of another one
- * @param authorized the authorized ops: those of admins, and limited ops
- * @param limitedOps the authorized ops that an invitation or a node has signed
- * @param revokers for each revoked Add, the first op that revokes it
- * @param leaves the unauthorized revokers, by which their author left or stepped down
- * @param bans the removals in force that also revoke concurrent joins
- * @param users everybody who was ever a member
- * @param limited the authorized Adds of invitations and nodes, by id, oldest first
- */
+/// The state of a group, computed from its ops. It is a pure function of the set of ops (a CRDT),
+/// so all nodes with the same ops have the same members, in whatever order the ops arrived.
+///
+/// @param group null without a Create
+/// @param titled the seniority of the op that set the title
+/// @param heads the admins' ops that are not an ancestor of another one
+/// @param authorized the authorized ops: those of admins, and limited ops
+/// @param limitedOps the authorized ops that an invitation or a node has signed
+/// @param revokers for each revoked Add, the first op that revokes it
+/// @param leaves the unauthorized revokers, by which their author left or stepped down
+/// @param bans the removals in force that also revoke concurrent joins
+/// @param users everybody who was ever a member
+/// @param limited the authorized Adds of invitations and nodes, by id, oldest first
 public record GroupState(
     @Nullable Group group,
     @Nullable Seniority titled,
@@ -59,7 +57,7 @@ public record GroupState(
     return exists ? new GroupResolver(graph).resolve() : NOTHING;
   }
 
-  /** The op that gives the title and the picture, among the ops of this state. */
+  /// The op that gives the title and the picture, among the ops of this state.
   public Optional<MemberOp> titleOp(Collection<MemberOp> ops) {
     return ops.stream()
         .filter(op -> titled != null && op.key().equals(titled.op()))
@@ -72,10 +70,8 @@ public record GroupState(
     return op.type() == OpType.CREATE || op.type() == OpType.SET_TITLE;
   }
 
-  /**
-   * Selects the ops that may change a group's settings. A listed group's node manages only its
-   * members.
-   */
+  /// Selects the ops that may change a group's settings. A listed group's node manages only its
+  /// members.
   private Predicate<MemberOp> maySet(Collection<MemberOp> ops) {
     Address node =
         ops.stream()
@@ -89,17 +85,15 @@ public record GroupState(
     return op -> op.type() == OpType.CREATE || !op.author().equals(node);
   }
 
-  /**
-   * Returns the timer for disappearing messages, from the latest authorized create or set_title
-   * that has one.
-   *
-   * @param ops the ops from which this state was computed
-   */
+  /// Returns the timer for disappearing messages, from the latest authorized create or set_title
+  /// that has one.
+  ///
+  /// @param ops the ops from which this state was computed
   public Duration timer(Collection<MemberOp> ops) {
     return Duration.ofSeconds(setting(Term.TIMER, ops));
   }
 
-  /** Whether new members see earlier messages. It is resolved like the {@link #timer}. */
+  /// Whether new members see earlier messages. It is resolved like the [#timer].
   public boolean hasHistory(Collection<MemberOp> ops) {
     return setting(Term.HISTORY, ops) == 1;
   }
@@ -114,10 +108,8 @@ public record GroupState(
         .orElse(0L);
   }
 
-  /**
-   * Resolves a setting by last write wins among the authorized ops. Of the ops of a listed group's
-   * node, only the create is considered.
-   */
+  /// Resolves a setting by last write wins among the authorized ops. Of the ops of a listed group's
+  /// node, only the create is considered.
   public <T> Optional<T> lastWrite(Collection<MemberOp> ops, Function<MemberOp, Optional<T>> read) {
     Map<Hash, T> values = new HashMap<>();
     Predicate<MemberOp> maySet = maySet(ops);
@@ -139,7 +131,7 @@ public record GroupState(
     return Optional.empty();
   }
 
-  /** Returns the state that users see, without the node that maintains a listed group. */
+  /// Returns the state that users see, without the node that maintains a listed group.
   public GroupState withoutNode() {
     if (group == null || !group.isListed()) {
       return this;
@@ -152,7 +144,7 @@ public record GroupState(
         group, titled, heads, authorized, limitedOps, revokers, leaves, bans, people, limited);
   }
 
-  /** Like {@link #withoutNode}, and without a title that the node has set. */
+  /// Like [#withoutNode], and without a title that the node has set.
   public GroupState forClients(Collection<MemberOp> ops) {
     if (group == null || !group.isListed()) {
       return this;
@@ -163,22 +155,18 @@ public record GroupState(
         .withoutNode();
   }
 
-  /**
-   * Whether a grant is a join that an admin had already banned. A leave does not make it one, since
-   * its author can backdate it.
-   */
+  /// Whether a grant is a join that an admin had already banned. A leave does not make it one,
+  /// since its author can backdate it.
   public boolean isIneffectiveJoin(Grant grant) {
     return limitedOps.contains(grant.seniority().op())
         && grant.removed()
         && grant.from() == grant.until();
   }
 
-  /**
-   * Returns the leaves of a roster that request an account deletion, and are the first to revoke an
-   * add. A join that needs approval is not such an add, since anybody can sign one.
-   *
-   * @param ops looks up the ops from which this state was computed
-   */
+  /// Returns the leaves of a roster that request an account deletion, and are the first to revoke
+  /// an add. A join that needs approval is not such an add, since anybody can sign one.
+  ///
+  /// @param ops looks up the ops from which this state was computed
   public List<GroupOp> deletionRequests(Function<Hash, GroupOp> ops) {
     return revokers.entrySet().stream()
         .filter(revoked -> ops.apply(revoked.getValue()).requestsDeletion())
@@ -197,12 +185,12 @@ public record GroupState(
     return !limitedOps.contains(link) && ops.apply(link).terms().has(Term.APPROVAL);
   }
 
-  /** A user's current and past roles in the group. */
+  /// A user's current and past roles in the group.
   public Membership membership(Address user) {
     return users.getOrDefault(user, Membership.NONE);
   }
 
-  /** Returns the group, where the ops are known to include its create. */
+  /// Returns the group, where the ops are known to include its create.
   public Group requireGroup() {
     return requireNonNull(group, "the group has no create op");
   }

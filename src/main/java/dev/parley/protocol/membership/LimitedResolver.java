@@ -15,29 +15,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Authorizes the joins that invitations sign, after the admins' ops are resolved. Ops are
- * identified by their index in the graph.
- */
+/// Authorizes the joins that invitations sign, after the admins' ops are resolved. Ops are
+/// identified by their index in the graph.
 final class LimitedResolver {
 
   private final GroupGraph graph;
   private final BitSet byAdmins;
   private final AncestorSets ancestorSets;
 
-  /** All Adds of invitations and nodes; after resolution, only the authorized ones. */
+  /// All Adds of invitations and nodes; after resolution, only the authorized ones.
   private final SortedMap<Integer, LimitedAdd> adds = new TreeMap<>();
 
-  /** For each key, the Adds that an op targeting that key may terminate. */
+  /// For each key, the Adds that an op targeting that key may terminate.
   private final Map<Address, List<Integer>> terminableByTarget = new HashMap<>();
 
-  /** For each Add: the ops that it permits. */
+  /// For each Add: the ops that it permits.
   private final Map<Integer, List<Integer>> permitted = new HashMap<>();
 
-  /** The earliest terminator of each terminated Add. */
+  /// The earliest terminator of each terminated Add.
   private final Map<Integer, Integer> firstTerminators = new HashMap<>();
 
-  /** Permitted ops that are unauthorized, because some terminator does not descend from them. */
+  /// Permitted ops that are unauthorized, because some terminator does not descend from them.
   private final BitSet invalidated = new BitSet();
 
   private final BitSet authorized = new BitSet();
@@ -55,15 +53,13 @@ final class LimitedResolver {
     authorize();
   }
 
-  /** Returns the authorized joins. */
+  /// Returns the authorized joins.
   BitSet authorized() {
     return authorized;
   }
 
-  /**
-   * Returns the authorized Adds of invitations and nodes, oldest first. So far, only revocations by
-   * terminators are applied.
-   */
+  /// Returns the authorized Adds of invitations and nodes, oldest first. So far, only revocations
+  /// by terminators are applied.
   SortedMap<Integer, LimitedAdd> adds() {
     return adds;
   }
@@ -89,7 +85,7 @@ final class LimitedResolver {
     }
   }
 
-  /** Returns the Adds that an admin's op terminates if it descends from them. */
+  /// Returns the Adds that an admin's op terminates if it descends from them.
   private List<Integer> terminatedBy(int op) {
     GroupOp it = graph.op(op);
     boolean mayEnd = it.type() == OpType.REMOVE || it.isRevoking();

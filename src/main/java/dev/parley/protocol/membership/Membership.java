@@ -12,22 +12,20 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One user's membership of a group over time: a grant for each authorized op that made the user a
- * member or admin, oldest first.
- */
+/// One user's membership of a group over time: a grant for each authorized op that made the user a
+/// member or admin, oldest first.
 public record Membership(List<Grant> grants) {
 
   public static final Membership NONE = new Membership(List.of());
 
-  /** A user's role from a given time on. */
+  /// A user's role from a given time on.
   public record RoleChange(long from, @Nullable Role role) {}
 
   public Membership {
     grants = List.copyOf(grants);
   }
 
-  /** The current role, null for a non-member. */
+  /// The current role, null for a non-member.
   public @Nullable Role role() {
     Role role = null;
     for (Grant grant : grants) {
@@ -44,12 +42,12 @@ public record Membership(List<Grant> grants) {
     return role() == Role.ADMIN;
   }
 
-  /** Whether an add of the user was ever revoked. */
+  /// Whether an add of the user was ever revoked.
   public boolean hasRevokedGrant() {
     return !grants.stream().allMatch(Grant::isOpen);
   }
 
-  /** Returns the user's oldest unrevoked admin grant. */
+  /// Returns the user's oldest unrevoked admin grant.
   public @Nullable Grant seniorGrant() {
     return grants.stream()
         .filter(grant -> grant.isOpen() && grant.isAdmin())
@@ -57,7 +55,7 @@ public record Membership(List<Grant> grants) {
         .orElse(null);
   }
 
-  /** Returns the oldest unrevoked grant of the user's current role. */
+  /// Returns the oldest unrevoked grant of the user's current role.
   public @Nullable Grant origin() {
     Role role = role();
     return grants.stream()
@@ -66,10 +64,8 @@ public record Membership(List<Grant> grants) {
         .orElse(null);
   }
 
-  /**
-   * Who added the user after the last removal, whoever has changed the role since. Null for a
-   * non-member.
-   */
+  /// Who added the user after the last removal, whoever has changed the role since. Null for a
+  /// non-member.
   public @Nullable Address inviter() {
     long removed = removedAt();
     return grants.stream()
@@ -79,15 +75,13 @@ public record Membership(List<Grant> grants) {
         .orElse(null);
   }
 
-  /**
-   * When the user last left or was removed, 0 if never. That can be after {@link #since}: an Add
-   * with an early HLC timestamp leaves no gap between two memberships.
-   */
+  /// When the user last left or was removed, 0 if never. That can be after [#since]: an Add with an
+  /// early HLC timestamp leaves no gap between two memberships.
   public long removedAt() {
     return departures().stream().mapToLong(Grant::until).max().orElse(0);
   }
 
-  /** The grants that a leave or a removal has ended, as opposed to a demotion. */
+  /// The grants that a leave or a removal has ended, as opposed to a demotion.
   public List<Grant> departures() {
     Set<Long> asMember =
         grants.stream()
@@ -99,7 +93,7 @@ public record Membership(List<Grant> grants) {
         .toList();
   }
 
-  /** The time at which the unbroken membership began, 0 for a non-member. */
+  /// The time at which the unbroken membership began, 0 for a non-member.
   public long since() {
     long since = 0;
     for (RoleChange roleChange : roleChanges()) {
@@ -112,7 +106,7 @@ public record Membership(List<Grant> grants) {
     return since;
   }
 
-  /** The history of the user's role. Before the first entry the user was not a member. */
+  /// The history of the user's role. Before the first entry the user was not a member.
   public List<RoleChange> roleChanges() {
     TreeMap<Long, int[]> changes = new TreeMap<>();
     for (Grant grant : grants) {
@@ -135,7 +129,7 @@ public record Membership(List<Grant> grants) {
     return roleChanges;
   }
 
-  /** The role at a given time, null for a non-member. */
+  /// The role at a given time, null for a non-member.
   public @Nullable Role roleAt(long time) {
     Role then = null;
     for (RoleChange roleChange : roleChanges()) {
@@ -144,7 +138,7 @@ public record Membership(List<Grant> grants) {
     return then;
   }
 
-  /** Whether the user has such a role now, or had it at a given time. */
+  /// Whether the user has such a role now, or had it at a given time.
   public boolean hasOrHad(Predicate<Role> role, long time) {
     return role.test(role()) || role.test(roleAt(time));
   }

@@ -8,12 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Maps keys to people. Keys belong to one person if their chains of next keys end at the same key,
- * the person's current key.
- *
- * @param successors the next key of each retired key that has one
- */
+/// Maps keys to people. Keys belong to one person if their chains of next keys end at the same key,
+/// the person's current key.
+///
+/// @param successors the next key of each retired key that has one
 public record People(Map<Address, Address> successors) {
 
   public static final People NONE = new People(Map.of());
@@ -31,17 +29,17 @@ public record People(Map<Address, Address> successors) {
     return currentKey(one).equals(currentKey(other));
   }
 
-  /** Returns the number of successions between a key and its current key. */
+  /// Returns the number of successions between a key and its current key.
   public int stepsToCurrentKey(Address key) {
     return chain(key).size() - 1;
   }
 
-  /** Returns the keys that have a successor, grouped by their current key. */
+  /// Returns the keys that have a successor, grouped by their current key.
   public Map<Address, List<Address>> earlierKeys() {
     return successors.keySet().stream().collect(Collectors.groupingBy(this::currentKey));
   }
 
-  /** Returns a key followed by its successors. */
+  /// Returns a key followed by its successors.
   public List<Address> chain(Address key) {
     if (!successors.containsKey(key)) {
       return List.of(key);

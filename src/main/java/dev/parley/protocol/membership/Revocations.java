@@ -13,23 +13,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 
-/**
- * Finds the first op that revokes each Add. Ops are identified by their index in the graph. A leave
- * outside the trunk may have no index, since it takes effect even if ancestors are missing.
- */
+/// Finds the first op that revokes each Add. Ops are identified by their index in the graph. A
+/// leave outside the trunk may have no index, since it takes effect even if ancestors are missing.
 final class Revocations {
 
-  /** The index of an op that is outside the trunk. */
+  /// The index of an op that is outside the trunk.
   static final int OUTSIDE = -1;
 
-  /**
-   * An op that may revoke an Add of its target.
-   *
-   * @param named the ops of the trunk that it names
-   */
+  /// An op that may revoke an Add of its target.
+  ///
+  /// @param named the ops of the trunk that it names
   record Revoker(GroupOp op, int index, int[] named) {}
 
-  /** Decides whether an op revokes an Add among its ancestors. */
+  /// Decides whether an op revokes an Add among its ancestors.
   interface Rule {
     boolean revokes(Revoker revoker, int add);
   }
@@ -42,7 +38,7 @@ final class Revocations {
   private final Map<Address, List<Revoker>> byTarget = new HashMap<>();
   private final Map<Integer, Revoker> first = new HashMap<>();
 
-  /** For each op, a bit mask of the Adds (up to 64) from which it descends. */
+  /// For each op, a bit mask of the Adds (up to 64) from which it descends.
   private final long[] bits;
 
   Revocations(GroupGraph graph, BitSet trunk, BitSet byAdmins) {
@@ -76,7 +72,7 @@ final class Revocations {
     return new Revoker(op, OUTSIDE, named);
   }
 
-  /** Notes an op of the trunk that is known to revoke an Add. */
+  /// Notes an op of the trunk that is known to revoke an Add.
   void revoke(int add, int op) {
     revoke(add, revoker(op));
   }
@@ -85,9 +81,7 @@ final class Revocations {
     first.merge(add, revoker, BinaryOperator.minBy(EARLIER));
   }
 
-  /**
-   * Applies the rule to each of these Adds, paired with each descendant that has the same target.
-   */
+  /// Applies the rule to each of these Adds, paired with each descendant that has the same target.
   void find(BitSet adds, Rule rule) {
     List<Integer> some =
         adds.stream().filter(add -> byTarget.containsKey(target(add))).boxed().toList();
@@ -118,7 +112,7 @@ final class Revocations {
     }
   }
 
-  /** Sets bit i on the i-th Add and on its descendants, up to {@code last}. */
+  /// Sets bit i on the i-th Add and on its descendants, up to `last`.
   private void markDescendants(List<Integer> adds, int last) {
     int lowest = adds.getFirst();
     int next = 0;
@@ -144,7 +138,7 @@ final class Revocations {
     return graph.op(add).target();
   }
 
-  /** For each revoked Add: the earliest op that revokes it. */
+  /// For each revoked Add: the earliest op that revokes it.
   Map<Integer, Revoker> first() {
     return first;
   }

@@ -1,4 +1,4 @@
-/** The membership CRDT: computes a group's members and roles from the graph of its signed ops. */
+/// The membership CRDT: computes a group's members and roles from the graph of its signed ops.
 @NullMarked
 package dev.parley.protocol.membership;
 

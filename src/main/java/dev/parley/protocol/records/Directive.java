@@ -13,29 +13,24 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/**
- * A signed field that tells nodes how to treat a message. Only {@code to} and {@code until} can be
- * combined.
- *
- * @param to the only users who are told of the message; empty for all in its chat
- * @param erases the ids of the author's messages that every node deletes
- * @param until the Unix milliseconds after which every node deletes the message; 0 for no such time
- */
+/// A signed field that tells nodes how to treat a message. Only `to` and `until` can be combined.
+///
+/// @param to the only users who are told of the message; empty for all in its chat
+/// @param erases the ids of the author's messages that every node deletes
+/// @param until the Unix milliseconds after which every node deletes the message; 0 for no such
+///   time
 public record Directive(List<Address> to, List<Hash> erases, long until) {
 
   public static final Directive NONE = new Directive(List.of(), List.of(), 0);
 
-  /** The latest time that {@link #until} may have. */
+  /// The latest time that [#until] may have.
   public static final long MAX_UNTIL = (1L << 47) - 1;
 
   private static final byte TO = 1;
   private static final byte ERASES = 2;
   private static final byte UNTIL = 3;
 
-  /**
-   * Throws if {@code erases} is combined with another field, or if a list is too long or not
-   * ascending.
-   */
+  /// Throws if `erases` is combined with another field, or if a list is too long or not ascending.
   public Directive {
     to = checked(to, "to");
     erases = checked(erases, "erases");
@@ -50,22 +45,22 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
     }
   }
 
-  /** Addresses a message to up to 16 users of its chat. */
+  /// Addresses a message to up to 16 users of its chat.
   public static Directive to(Collection<Address> users) {
     return new Directive(List.copyOf(new TreeSet<>(users)), List.of(), 0);
   }
 
-  /** Deletes up to 16 of the author's messages in the same chat. */
+  /// Deletes up to 16 of the author's messages in the same chat.
   public static Directive erases(Collection<Hash> ids) {
     return new Directive(List.of(), List.copyOf(new TreeSet<>(ids)), 0);
   }
 
-  /** Lets a message disappear. Nodes delete it at the next whole hour. */
+  /// Lets a message disappear. Nodes delete it at the next whole hour.
   public static Directive until(long unixMs) {
     return new Directive(List.of(), List.of(), unixMs);
   }
 
-  /** Returns a copy with an expiry time. */
+  /// Returns a copy with an expiry time.
   public Directive withUntil(long unixMs) {
     return new Directive(to, erases, unixMs);
   }
@@ -87,35 +82,32 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
     return until == 0 && isErasable();
   }
 
-  /** Whether the message has {@link #to}. */
+  /// Whether the message has [#to].
   public boolean isAddressed() {
     return !to.isEmpty();
   }
 
-  /**
-   * Whether the message has both {@link #to} and {@link #until}. Clients never store such a
-   * message.
-   */
+  /// Whether the message has both [#to] and [#until]. Clients never store such a message.
   public boolean isEphemeral() {
     return isAddressed() && until != 0;
   }
 
-  /** Whether the {@link #erases} of another message can delete this one. */
+  /// Whether the [#erases] of another message can delete this one.
   public boolean isErasable() {
     return to.isEmpty() && erases.isEmpty();
   }
 
-  /** Whether nodes delete and reject the message at this time, because of {@link #until}. */
+  /// Whether nodes delete and reject the message at this time, because of [#until].
   public boolean hasPassed(long nowMs) {
     return until != 0 && until <= lastPassed(nowMs);
   }
 
-  /** The latest {@link #until} that has passed: a whole hour, so that all nodes agree. */
+  /// The latest [#until] that has passed: a whole hour, so that all nodes agree.
   public static long lastPassed(long nowMs) {
     return nowMs - Math.floorMod(nowMs, Hlc.HOUR_MS);
   }
 
-  /** Encodes the directive as the suffix of a message's signed content; empty for {@link #NONE}. */
+  /// Encodes the directive as the suffix of a message's signed content; empty for [#NONE].
   public byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(encodedLength());
     if (!isErasable()) {

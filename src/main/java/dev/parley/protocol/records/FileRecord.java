@@ -9,13 +9,11 @@ import dev.parley.protocol.Ids;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Announces a file in a chat, or withdraws it. The file's bytes are not part of the record.
- *
- * @param peer the other user of a dialog
- * @param fileId the hash of the file's list of pieces
- * @param size the sum of the lengths of all pieces; 0 withdraws the file
- */
+/// Announces a file in a chat, or withdraws it. The file's bytes are not part of the record.
+///
+/// @param peer the other user of a dialog
+/// @param fileId the hash of the file's list of pieces
+/// @param size the sum of the lengths of all pieces; 0 withdraws the file
 public record FileRecord(
     Hash chat,
     ChatKind kind,
@@ -28,17 +26,17 @@ public record FileRecord(
     implements SignedRecord {
   private static final byte[] NO_PEER = new byte[Address.LENGTH];
 
-  /** Creates the record of a file sent in a dialog. */
+  /// Creates the record of a file sent in a dialog.
   public static FileRecord dialog(Address peer, Hash fileId, long size, Signed signed) {
     return of(Ids.dmChat(signed.author(), peer), ChatKind.DM, peer, fileId, size, signed);
   }
 
-  /** Creates the record of a file sent to a group or channel. */
+  /// Creates the record of a file sent to a group or channel.
   public static FileRecord group(Hash chat, ChatKind kind, Hash fileId, long size, Signed signed) {
     return of(chat, kind, null, fileId, size, signed);
   }
 
-  /** Checks the fields, and derives digest and key. */
+  /// Checks the fields, and derives digest and key.
   public static FileRecord of(
       Hash chat, ChatKind kind, @Nullable Address peer, Hash fileId, long size, Signed signed) {
     if (size < 0 || size > Pieces.MAX_SIZE) {

@@ -4,16 +4,12 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 
-/**
- * The name of a file. Two authors who name the same file id have two files, which share nothing.
- *
- * @param id the hash of the file's list of pieces
- */
+/// The name of a file. Two authors who name the same file id have two files, which share nothing.
+///
+/// @param id the hash of the file's list of pieces
 public record FileRef(Address author, Hash id) implements Comparable<FileRef> {
-  /**
-   * Returns the id by which a purge references the file. It includes the author, or a spammer could
-   * trick an admin into purging another user's file.
-   */
+  /// Returns the id by which a purge references the file. It includes the author, or a spammer
+  /// could trick an admin into purging another user's file.
   public Hash purgeId() {
     return Ids.fileRef(author, id);
   }

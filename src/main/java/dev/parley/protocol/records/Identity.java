@@ -8,13 +8,11 @@ import dev.parley.protocol.Ids;
 import dev.parley.protocol.Limits;
 import java.nio.ByteBuffer;
 
-/** A user's public profile: a small opaque blob. The newest version replaces older ones. */
+/// A user's public profile: a small opaque blob. The newest version replaces older ones.
 public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) implements SignedRecord {
 
-  /**
-   * The last-write-wins order of a user's identities: the highest (ts, digest) is the newest. The
-   * HLC timestamp is not used, because it is unsigned and anybody could raise it.
-   */
+  /// The last-write-wins order of a user's identities: the highest (ts, digest) is the newest. The
+  /// HLC timestamp is not used, because it is unsigned and anybody could raise it.
   public record Version(long ts, Hash digest) implements Comparable<Version> {
 
     public static Version of(Bytes blob, long ts) {
@@ -28,7 +26,7 @@ public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) impleme
     }
   }
 
-  /** Checks the blob and derives digest and key. */
+  /// Checks the blob and derives digest and key.
   public static Identity of(Bytes blob, Signed signed) {
     if (blob.length() > Limits.BLOB_BYTES) {
       throw new MalformedException("blob", "must be at most " + Limits.BLOB_BYTES + " bytes");
@@ -46,7 +44,7 @@ public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) impleme
     return new Version(signed.originTs(), digest);
   }
 
-  /** Compares with another identity of the same user; positive if this one is newer. */
+  /// Compares with another identity of the same user; positive if this one is newer.
   public int compareVersion(Identity other) {
     return version().compareTo(other.version());
   }

@@ -14,15 +14,13 @@ import dev.parley.protocol.membership.GroupState;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/**
- * One operation on a group or channel. Any well-formed op is stored; {@link GroupState} decides
- * whether it is authorized.
- *
- * @param nonce an input of the chat id in a Create; empty in all other ops
- * @param title of a Create or SetTitle, empty otherwise
- * @param prev the newest ops that the author had seen, in ascending order; empty in a Create
- * @param terms further items, such as the expiry of an invitation
- */
+/// One operation on a group or channel. Any well-formed op is stored; [GroupState] decides whether
+/// it is authorized.
+///
+/// @param nonce an input of the chat id in a Create; empty in all other ops
+/// @param title of a Create or SetTitle, empty otherwise
+/// @param prev the newest ops that the author had seen, in ascending order; empty in a Create
+/// @param terms further items, such as the expiry of an invitation
 public record MemberOp(
     Hash chat,
     Address target,
@@ -53,7 +51,7 @@ public record MemberOp(
     return of(chat, target, type, role, kind, nonce, title, prev, Terms.NONE, signed);
   }
 
-  /** Checks the parts and derives digest and id. */
+  /// Checks the parts and derives digest and id.
   public static MemberOp of(
       Hash chat,
       Address target,
@@ -79,7 +77,7 @@ public record MemberOp(
         chat, target, type, role, kind, nonce, title, List.copyOf(prev), terms, signed, digest, id);
   }
 
-  /** The op that creates a group or channel. The chat id derives from it. */
+  /// The op that creates a group or channel. The chat id derives from it.
   public static MemberOp create(ChatKind kind, Bytes nonce, String title, Signed signed) {
     Address creator = signed.author();
     Hash chat = Ids.groupChat(creator, kind, nonce);
@@ -185,13 +183,13 @@ public record MemberOp(
     return signed(signed.withHlc(hlc));
   }
 
-  /** A copy with another signature of the same author at the same time, and so with the same id. */
+  /// A copy with another signature of the same author at the same time, and so with the same id.
   public MemberOp signed(Signed again) {
     return new MemberOp(
         chat, target, type, role, kind, nonce, title, prev, terms, again, digest, key);
   }
 
-  /** Whether the author leaves: a Remove whose target is its author. */
+  /// Whether the author leaves: a Remove whose target is its author.
   public boolean isLeave() {
     return type == OpType.REMOVE && !role.isLimited() && target.equals(author());
   }

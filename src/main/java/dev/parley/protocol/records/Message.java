@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** A message in a chat. Nodes don't interpret its content. */
+/// A message in a chat. Nodes don't interpret its content.
 public final class Message implements SignedRecord, SignedMessage {
 
   private static final byte[] NO_PEER = new byte[Address.LENGTH];
@@ -29,7 +29,7 @@ public final class Message implements SignedRecord, SignedMessage {
   private final Signed signed;
   private final Hash id;
 
-  /** The content digest, computed lazily, since reading a stored message does not need it. */
+  /// The content digest, computed lazily, since reading a stored message does not need it.
   private @Nullable Hash digest;
 
   private Message(
@@ -55,7 +55,7 @@ public final class Message implements SignedRecord, SignedMessage {
     this.id = id;
   }
 
-  /** Creates a direct message. */
+  /// Creates a direct message.
   public static Message dialog(Address peer, int type, String text, Bytes control, Signed signed) {
     return dialog(peer, type, text, control, Directive.NONE, signed);
   }
@@ -67,7 +67,7 @@ public final class Message implements SignedRecord, SignedMessage {
         chat, ChatKind.DM, peer, type, Utf8.encode(text, "text"), control, directive, signed);
   }
 
-  /** Creates a message to a group or channel. */
+  /// Creates a message to a group or channel.
   public static Message group(
       Hash chat, ChatKind kind, int type, String text, Bytes control, Signed signed) {
     return group(chat, kind, type, text, control, Directive.NONE, signed);
@@ -84,7 +84,7 @@ public final class Message implements SignedRecord, SignedMessage {
     return checked(chat, kind, null, type, Utf8.encode(text, "text"), control, directive, signed);
   }
 
-  /** Creates and checks a message of any kind. {@code text} is UTF-8 and isn't copied. */
+  /// Creates and checks a message of any kind. `text` is UTF-8 and isn't copied.
   public static Message checked(
       Hash chat,
       ChatKind kind,
@@ -99,7 +99,7 @@ public final class Message implements SignedRecord, SignedMessage {
     return trusted(chat, kind, peer, type, text, control, directive, signed);
   }
 
-  /** Rebuilds a message that was checked before it was stored, and hashes it for its id. */
+  /// Rebuilds a message that was checked before it was stored, and hashes it for its id.
   public static Message trusted(
       Hash chat,
       ChatKind kind,
@@ -114,7 +114,7 @@ public final class Message implements SignedRecord, SignedMessage {
     return new Message(chat, kind, peer, type, text, control, directive, signed, digest, id);
   }
 
-  /** Rebuilds a stored message whose id is known, without hashing it. */
+  /// Rebuilds a stored message whose id is known, without hashing it.
   public static Message stored(
       Hash id,
       Hash chat,
@@ -188,7 +188,7 @@ public final class Message implements SignedRecord, SignedMessage {
     return signed.author();
   }
 
-  /** Returns the HLC timestamp, which orders the chat; 0 before a node has assigned one. */
+  /// Returns the HLC timestamp, which orders the chat; 0 before a node has assigned one.
   @Override
   public long hlc() {
     return signed.hlc();
@@ -224,7 +224,7 @@ public final class Message implements SignedRecord, SignedMessage {
     return new String(text, StandardCharsets.UTF_8);
   }
 
-  /** The text as UTF-8; the caller must not change it. */
+  /// The text as UTF-8; the caller must not change it.
   public byte[] textUtf8() {
     return text;
   }
@@ -234,7 +234,7 @@ public final class Message implements SignedRecord, SignedMessage {
     return control;
   }
 
-  /** How nodes treat the message; {@link Directive#NONE} for most. */
+  /// How nodes treat the message; [Directive#NONE] for most.
   public Directive directive() {
     return directive;
   }
@@ -267,7 +267,7 @@ public final class Message implements SignedRecord, SignedMessage {
     return digest;
   }
 
-  /** The id of the message. */
+  /// The id of the message.
   @Override
   public Hash key() {
     return id;

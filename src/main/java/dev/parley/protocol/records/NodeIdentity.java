@@ -11,14 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A private node's self-description, stored in the blob of its {@link Identity} as a sequence of
- * {@code u8 type, u8 length, value}. The node's peer id is the origin of that record.
- *
- * @param name may be empty
- * @param url the node's URL for clients
- * @param addresses its TCP multiaddresses without a peer id, in order of preference
- */
+/// A private node's self-description, stored in the blob of its [Identity] as a sequence of `u8
+/// type, u8 length, value`. The node's peer id is the origin of that record.
+///
+/// @param name may be empty
+/// @param url the node's URL for clients
+/// @param addresses its TCP multiaddresses without a peer id, in order of preference
 public record NodeIdentity(String name, @Nullable String url, List<String> addresses) {
 
   private static final int MAX_NAME_BYTES = 32;
@@ -30,7 +28,7 @@ public record NodeIdentity(String name, @Nullable String url, List<String> addre
   private static final int HTTP = 3;
   private static final int FIRST_ADDRESS = 4;
 
-  /** The protocols of the address items, in the order of their types. */
+  /// The protocols of the address items, in the order of their types.
   private static final List<String> PROTOCOLS = List.of("ip4", "ip6", "dns", "dns4", "dns6");
 
   private static final Pattern URL =
@@ -43,11 +41,9 @@ public record NodeIdentity(String name, @Nullable String url, List<String> addre
     addresses = List.copyOf(addresses);
   }
 
-  /**
-   * Encodes the identity blob. Space is limited, so items are added by priority: the first address,
-   * the URL, the name truncated to 32 bytes, and the other addresses. An item that does not fit or
-   * cannot be encoded is omitted.
-   */
+  /// Encodes the identity blob. Space is limited, so items are added by priority: the first
+  /// address, the URL, the name truncated to 32 bytes, and the other addresses. An item that does
+  /// not fit or cannot be encoded is omitted.
   public Bytes encode() {
     List<String> tcp = addresses.stream().filter(ADDRESS.asMatchPredicate()).toList();
     List<String> kept = new ArrayList<>(tcp.subList(0, Math.min(1, tcp.size())));
@@ -96,10 +92,8 @@ public record NodeIdentity(String name, @Nullable String url, List<String> addre
     blob.writeBytes(value);
   }
 
-  /**
-   * Reads any blob, and skips the items that are unknown or malformed. It reads no more than a node
-   * writes, so that a large blob cannot name hundreds of addresses to dial.
-   */
+  /// Reads any blob, and skips the items that are unknown or malformed. It reads no more than a
+  /// node writes, so that a large blob cannot name hundreds of addresses to dial.
   public static NodeIdentity decode(Bytes blob) {
     byte[] bytes = Arrays.copyOf(blob.view(), Math.min(blob.length(), Limits.SMALL_BLOB_BYTES));
     String name = "";

@@ -3,15 +3,15 @@ package dev.parley.protocol.records;
 import dev.parley.base.MalformedException;
 import java.util.Locale;
 
-/** What a membership op does; the ordinal is its number on the wire. */
+/// What a membership op does; the ordinal is its number on the wire.
 public enum OpType {
   CREATE,
   ADD,
   REMOVE,
   SET_TITLE,
-  /** Changes a network's settings. Without terms, the op only references other ops. */
+  /// Changes a network's settings. Without terms, the op only references other ops.
   CONFIGURE,
-  /** Makes all nodes of a network delete what its terms name. */
+  /// Makes all nodes of a network delete what its terms name.
   PURGE;
 
   private static final OpType[] ALL = values();
@@ -25,7 +25,7 @@ public enum OpType {
     return ALL[number];
   }
 
-  /** Returns the name used in JSON. */
+  /// Returns the name used in JSON.
   @Override
   public String toString() {
     return text;

@@ -8,11 +8,11 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.clock.Hlc;
 import java.nio.ByteBuffer;
 
-/** A user's read position in a chat: the HLC timestamp of the last message read. It only grows. */
+/// A user's read position in a chat: the HLC timestamp of the last message read. It only grows.
 public record ReadMark(Hash chat, long position, Signed signed, Hash digest, Hash key)
     implements SignedRecord {
 
-  /** Creates a read mark, and derives its digest and key. */
+  /// Creates a read mark, and derives its digest and key.
   public static ReadMark of(Hash chat, long position, Signed signed) {
     if (position < 0) {
       throw new MalformedException("position", "is out of range");
@@ -23,7 +23,7 @@ public record ReadMark(Hash chat, long position, Signed signed, Hash digest, Has
     return new ReadMark(chat, position, signed, digest, Ids.read(chat, signed.author()));
   }
 
-  /** Whether the read position is not in the future, where it would mark later messages as read. */
+  /// Whether the read position is not in the future, where it would mark later messages as read.
   public boolean isWithin(long nowMs) {
     return Hlc.physicalMs(position) <= nowMs + Limits.MAX_DRIFT_MS;
   }

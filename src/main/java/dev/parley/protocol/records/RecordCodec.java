@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** Encodes and decodes records as CBOR, for gossip, sync and the fingerprint. */
+/// Encodes and decodes records as CBOR, for gossip, sync and the fingerprint.
 public final class RecordCodec {
 
   private static final Layout MESSAGE =
@@ -54,7 +54,7 @@ public final class RecordCodec {
 
   private RecordCodec() {}
 
-  /** The canonical encoding. */
+  /// The canonical encoding.
   public static byte[] encode(SignedRecord record) {
     return switch (record.domain()) {
       case MESSAGES -> encodeMessage((Message) record);
@@ -144,7 +144,7 @@ public final class RecordCodec {
     return signed(out, file.signed());
   }
 
-  /** Writes the six fields with which every record ends. */
+  /// Writes the six fields with which every record ends.
   private static byte[] signed(CborOutput out, Signed signed) {
     out.key(Field.AUTHOR.key).bytes(signed.author());
     out.key(Field.TS.key).uint(signed.originTs());
@@ -154,7 +154,7 @@ public final class RecordCodec {
     return out.key(Field.HLC.key).uint(signed.hlc()).toArray();
   }
 
-  /** Reads a record; throws if the encoding isn't canonical. */
+  /// Reads a record; throws if the encoding isn't canonical.
   public static SignedRecord decode(Domain domain, byte[] encoded) {
     CborReader in = new CborReader(encoded);
     SignedRecord record = read(domain, in);
@@ -165,7 +165,7 @@ public final class RecordCodec {
     return record;
   }
 
-  /** Reads a record from gossip: fields may have any order, unknown ones are skipped. */
+  /// Reads a record from gossip: fields may have any order, unknown ones are skipped.
   public static SignedRecord read(Domain domain, CborReader in) {
     return switch (domain) {
       case MESSAGES -> readMessage(new Values(in, MESSAGE));
@@ -230,16 +230,16 @@ public final class RecordCodec {
   }
 
   private enum Type {
-    /** A number up to 255. */
+    /// A number up to 255.
     SMALL,
     UINT,
     BYTES,
     TEXT,
-    /** An array of ids or addresses. */
+    /// An array of ids or addresses.
     LIST
   }
 
-  /** The fields of all records. The key of a field is its name in lower case. */
+  /// The fields of all records. The key of a field is its name in lower case.
   private enum Field {
     MSG_ID(Type.BYTES),
     CHAT_ID(Type.BYTES),
@@ -275,10 +275,10 @@ public final class RecordCodec {
     private final SerializedString key = new SerializedString(name().toLowerCase(Locale.ROOT));
     private final Type type;
 
-    /** The maximum number of bytes of a string, or entries of a list. */
+    /// The maximum number of bytes of a string, or entries of a list.
     private final int max;
 
-    /** Declares a field with the default length limit. The record validates the exact length. */
+    /// Declares a field with the default length limit. The record validates the exact length.
     Field(Type type) {
       this(type, SHORT_BYTES);
     }
@@ -289,7 +289,7 @@ public final class RecordCodec {
     }
   }
 
-  /** The fields of one kind of record, in canonical order. */
+  /// The fields of one kind of record, in canonical order.
   private static final class Layout {
 
     private final Field[] fields;

@@ -8,16 +8,14 @@ import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The fields that all records have in common.
- *
- * @param author the user who signed
- * @param originTs the signed time, in Unix milliseconds
- * @param origin the node to which the author sent it; signed, too
- * @param version the signature scheme: see {@link SigningString}
- * @param signature of the record's signing string
- * @param hlc the HLC timestamp that the origin assigned, 0 before that
- */
+/// The fields that all records have in common.
+///
+/// @param author the user who signed
+/// @param originTs the signed time, in Unix milliseconds
+/// @param origin the node to which the author sent it; signed, too
+/// @param version the signature scheme: see [SigningString]
+/// @param signature of the record's signing string
+/// @param hlc the HLC timestamp that the origin assigned, 0 before that
 public record Signed(
     Address author,
     long originTs,
@@ -26,9 +24,7 @@ public record Signed(
     @Nullable Signature signature,
     long hlc) {
 
-  /**
-   * A placeholder signature for computing a record's signing string, which does not depend on it.
-   */
+  /// A placeholder signature for computing a record's signing string, which does not depend on it.
   public static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
 
   public Signed {
@@ -44,7 +40,7 @@ public record Signed(
     return new Signed(author, originTs, origin, version, signature, timestamp);
   }
 
-  /** Returns the signature, where the record is known to be signed already. */
+  /// Returns the signature, where the record is known to be signed already.
   public Signature requireSignature() {
     return requireNonNull(signature, "the record is not signed");
   }

@@ -6,23 +6,21 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Builds the canonical seven-line text that a user signs to authenticate a record or a request. The
- * verifier rebuilds the same text from what it has received.
- */
+/// Builds the canonical seven-line text that a user signs to authenticate a record or a request.
+/// The verifier rebuilds the same text from what it has received.
 public final class SigningString {
 
-  /** Scheme 1: the signature is over Keccak-256 of the text. */
+  /// Scheme 1: the signature is over Keccak-256 of the text.
   public static final int PLAIN = 1;
 
-  /** Scheme 2: EIP-191 {@code personal_sign} of the text, for browser wallets. */
+  /// Scheme 2: EIP-191 `personal_sign` of the text, for browser wallets.
   public static final int PERSONAL_SIGN = 2;
 
   private static final String PROTOCOL = "p2p-mes-1\n";
 
   private SigningString() {}
 
-  /** The text that the author of {@code record} signed. */
+  /// The text that the author of `record` signed.
   public static byte[] ofRecord(SignedRecord record) {
     Signed signed = record.signed();
     return ofRecord(
@@ -34,19 +32,19 @@ public final class SigningString {
     return ofKind(domain.kind(), author, originTs, node, digest);
   }
 
-  /** The text for a record or a signal; {@code kind} is its third line. */
+  /// The text for a record or a signal; `kind` is its third line.
   public static byte[] ofKind(
       String kind, Address author, long originTs, NodeId node, Hash digest) {
     return lines("RECORD", kind, author, originTs, node.toString(), digest.toHex());
   }
 
-  /** The text that {@code user} signs for a read request. */
+  /// The text that `user` signs for a read request.
   public static byte[] ofRequest(
       String method, String pathAndQuery, Address user, long ts, String node, byte[] body) {
     return ofHashedRequest(method, pathAndQuery, user, ts, node, Hash.of(Blake3.hash(body)));
   }
 
-  /** Returns the signing string of a request whose body is already hashed. */
+  /// Returns the signing string of a request whose body is already hashed.
   public static byte[] ofHashedRequest(
       String method, String pathAndQuery, Address user, long ts, String node, Hash body) {
     return lines(method, pathAndQuery, user, ts, node, body.toHex());

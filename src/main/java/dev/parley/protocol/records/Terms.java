@@ -14,17 +14,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The optional items at the end of an op: {@code u8 type, u16 length, value}, ascending by type. An
- * item that is unknown or has a wrong length is kept, and reads as absent.
- */
+/// The optional items at the end of an op: `u8 type, u16 length, value`, ascending by type. An item
+/// that is unknown or has a wrong length is kept, and reads as absent.
 public record Terms(Bytes bytes) {
 
   public static final Terms NONE = new Terms(Bytes.EMPTY);
 
   private static final int HEAD = 3;
 
-  /** Throws if the items are cut off, repeated or out of order. */
+  /// Throws if the items are cut off, repeated or out of order.
   public Terms {
     items(bytes);
   }
@@ -33,17 +31,17 @@ public record Terms(Bytes bytes) {
     return bytes.isEmpty();
   }
 
-  /** Whether the term is there, with the right length. */
+  /// Whether the term is there, with the right length.
   public boolean has(Term term) {
     return value(term) != null;
   }
 
-  /** Whether the term is present with any length, including as an empty list. */
+  /// Whether the term is present with any length, including as an empty list.
   public boolean mentions(Term term) {
     return items(bytes).containsKey(term.type());
   }
 
-  /** Reads a term as an unsigned number, saturating at {@link Long#MAX_VALUE}. */
+  /// Reads a term as an unsigned number, saturating at [Long#MAX_VALUE].
   public OptionalLong number(Term term) {
     byte[] value = value(term);
     if (value == null) {
@@ -66,7 +64,7 @@ public record Terms(Bytes bytes) {
     return value == null ? null : Hash.of(value);
   }
 
-  /** Returns a term's raw value; empty if it is absent. */
+  /// Returns a term's raw value; empty if it is absent.
   public Bytes bytes(Term term) {
     byte[] value = items(bytes).get(term.type());
     return value == null ? Bytes.EMPTY : Bytes.of(value);
@@ -80,7 +78,7 @@ public record Terms(Bytes bytes) {
     return list(term, Hash::of);
   }
 
-  /** Returns a copy with a flag term added. */
+  /// Returns a copy with a flag term added.
   public Terms with(Term term) {
     return with(term, List.of());
   }

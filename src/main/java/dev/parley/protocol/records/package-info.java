@@ -1,4 +1,4 @@
-/** The signed records that nodes store and replicate, and their canonical encoding. */
+/// The signed records that nodes store and replicate, and their canonical encoding.
 @NullMarked
 package dev.parley.protocol.records;
 

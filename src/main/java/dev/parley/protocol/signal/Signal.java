@@ -11,18 +11,16 @@ import dev.parley.protocol.records.SigningString;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A typing indicator. Unlike a record, it has no HLC timestamp and is never stored. Its signature
- * may be unverified.
- *
- * @param peer the other user of a dialog
- */
+/// A typing indicator. Unlike a record, it has no HLC timestamp and is never stored. Its signature
+/// may be unverified.
+///
+/// @param peer the other user of a dialog
 public record Signal(Hash chat, @Nullable Address peer, Signed signed) {
 
-  /** Line 3 of the signing string. No record has this word, so no signal can be stored as one. */
+  /// Line 3 of the signing string. No record has this word, so no signal can be stored as one.
   public static final String KIND = "signal";
 
-  /** The least time between the signed times of two signals of one author. */
+  /// The least time between the signed times of two signals of one author.
   public static final long INTERVAL_MS = 3_000;
 
   public Signal {
@@ -43,12 +41,12 @@ public record Signal(Hash chat, @Nullable Address peer, Signed signed) {
     return signed.author();
   }
 
-  /** Whether the signed time is near a clock's time. */
+  /// Whether the signed time is near a clock's time.
   public boolean isFresh(long nowMs) {
     return Math.abs(signed.originTs() - nowMs) <= Limits.REQUEST_WINDOW_MS;
   }
 
-  /** The text that the author signs. */
+  /// The text that the author signs.
   public byte[] signingString() {
     ByteBuffer content = ByteBuffer.allocate(Hash.LENGTH + Address.LENGTH).put(chat.view());
     if (peer != null) {

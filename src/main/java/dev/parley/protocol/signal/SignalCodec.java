@@ -13,10 +13,10 @@ import dev.parley.protocol.records.Signed;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Encodes a signal as a CBOR map. Its fields may have any order, and unknown ones are skipped. */
+/// Encodes a signal as a CBOR map. Its fields may have any order, and unknown ones are skipped.
 public final class SignalCodec {
 
-  /** An upper bound on a field's length; the field types check their exact lengths. */
+  /// An upper bound on a field's length; the field types check their exact lengths.
   private static final int FIELD_BYTES = 128;
 
   private static final Set<String> REQUIRED =

@@ -1,4 +1,4 @@
-/** Typing indicators: signed, ephemeral messages that nodes relay and never store. */
+/// Typing indicators: signed, ephemeral messages that nodes relay and never store.
 @NullMarked
 package dev.parley.protocol.signal;
 

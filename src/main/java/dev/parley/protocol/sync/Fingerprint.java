@@ -5,7 +5,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.RecordCodec;
 import dev.parley.protocol.records.SignedRecord;
 
-/** Fingerprints of records, by which nodes find differences. */
+/// Fingerprints of records, by which nodes find differences.
 public final class Fingerprint {
 
   public static final int LENGTH = 8;
@@ -13,7 +13,7 @@ public final class Fingerprint {
 
   private Fingerprint() {}
 
-  /** The first 8 bytes of BLAKE3 over the canonical encoding, including the HLC timestamp. */
+  /// The first 8 bytes of BLAKE3 over the canonical encoding, including the HLC timestamp.
   public static long of(SignedRecord record) {
     return ofEncoded(RecordCodec.encode(record));
   }
@@ -27,7 +27,7 @@ public final class Fingerprint {
     return fingerprint;
   }
 
-  /** Encodes a sync item: {@code key[32] || fingerprint[8]}. */
+  /// Encodes a sync item: `key[32] || fingerprint[8]`.
   public static byte[] item(byte[] key, int keyOffset, long fingerprint) {
     byte[] item = new byte[ITEM_LENGTH];
     System.arraycopy(key, keyOffset, item, 0, Hash.LENGTH);

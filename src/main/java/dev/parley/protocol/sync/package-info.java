@@ -1,4 +1,4 @@
-/** The fingerprints and range digests that anti-entropy sync compares. */
+/// The fingerprints and range digests that anti-entropy sync compares.
 @NullMarked
 package dev.parley.protocol.sync;
 

@@ -16,7 +16,7 @@ class PagedStreamTest {
   private final List<Promise<List<String>>> requests = new ArrayList<>();
   private final List<Object> seen = new ArrayList<>();
 
-  /** Its last page is the one with "z". */
+  /// Its last page is the one with "z".
   private final ReadStream<String> stream =
       new PagedStream<List<String>, String>(
           null, _ -> request(), page -> page.contains("z") ? null : "more", page -> page);

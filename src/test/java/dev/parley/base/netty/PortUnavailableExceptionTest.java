@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class PortUnavailableExceptionTest {
 
-  /** A message in a language that the code cannot know. */
+  /// A message in a language that the code cannot know.
   private static final BindException FAILURE = new BindException("Adres zaten kullanımda");
 
   private static PortUnavailableException diagnose(String host, int port) {

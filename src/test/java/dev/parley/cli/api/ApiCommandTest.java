@@ -76,7 +76,7 @@ class ApiCommandTest {
     return new JsonObject(result.out());
   }
 
-  /** A channel, since its kind differs from the usual one. */
+  /// A channel, since its kind differs from the usual one.
   private static Hash createChannel() {
     byte[] nonce = new byte[16];
     nonce[0] = (byte) ++groups;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An update that the gateway cannot build, or that a webhook refuses, blocks no other. */
+/// An update that the gateway cannot build, or that a webhook refuses, blocks no other.
 @Tag("slow")
 class BadUpdateTest {
 
@@ -78,7 +78,7 @@ class BadUpdateTest {
     return id;
   }
 
-  /** Writes a message whose stored number cannot be parsed. */
+  /// Writes a message whose stored number cannot be parsed.
   private void writeBadMessage() {
     root.child("message number").child(write("bad")).set("not a number");
   }
@@ -92,7 +92,7 @@ class BadUpdateTest {
     return ((JsonObject) update).getJsonObject("message").getString("text");
   }
 
-  /** Starts a program that responds with the status that the text of an update names, or 200. */
+  /// Starts a program that responds with the status that the text of an update names, or 200.
   private void startWebhook() throws InterruptedException {
     HttpServer server =
         vertx

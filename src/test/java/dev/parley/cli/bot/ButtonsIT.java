@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keyboards, presses and {@code setWebhook}, with a gateway in its own process. */
+/// Keyboards, presses and `setWebhook`, with a gateway in its own process.
 @Tag("slow")
 class ButtonsIT {
 
@@ -65,7 +65,7 @@ class ButtonsIT {
   private RunningBot bot;
   private long chat;
 
-  /** The requests that the program's server has got, as its secret and its update. */
+  /// The requests that the program's server has got, as its secret and its update.
   private final List<Map.Entry<String, JsonObject>> delivered = new CopyOnWriteArrayList<>();
 
   private volatile Consumer<HttpServerResponse> respond = HttpServerResponse::end;

@@ -19,7 +19,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
-/** The gateway without its HTTP server, on a client of the test. The methods block. */
+/// The gateway without its HTTP server, on a client of the test. The methods block.
 public final class EmbeddedGateway {
 
   private final Queue<ChatEvent> events = new ConcurrentLinkedQueue<>();
@@ -50,12 +50,12 @@ public final class EmbeddedGateway {
     api = new TelegramApi(client, numbers, secrets, queue, updates, json, menu, webhook);
   }
 
-  /** Takes an event of the client, without blocking. The next {@link #poll} handles it. */
+  /// Takes an event of the client, without blocking. The next [#poll] handles it.
   public void add(ChatEvent event) {
     events.add(event);
   }
 
-  /** Returns the updates that the bot's program has not got yet. */
+  /// Returns the updates that the bot's program has not got yet.
   public List<JsonObject> poll() throws InterruptedException {
     while (!events.isEmpty()) {
       receiver.handle(events.remove());
@@ -76,10 +76,8 @@ public final class EmbeddedGateway {
     return api.call(method, given, secrets.token());
   }
 
-  /**
-   * Polls, and returns each Message object of the updates, with the ids of its record, its chat and
-   * its author, and the bot's username.
-   */
+  /// Polls, and returns each Message object of the updates, with the ids of its record, its chat
+  /// and its author, and the bot's username.
   public List<JsonObject> pollMessages() throws InterruptedException {
     return poll().stream()
         .flatMap(update -> Stream.of("message", "edited_message").map(update::getJsonObject))

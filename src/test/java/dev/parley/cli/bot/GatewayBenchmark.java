@@ -21,10 +21,8 @@ import java.util.Locale;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/**
- * How many messages a second {@code parley bot} sends and hears in an encrypted group, and its
- * memory. The argument is the number of messages.
- */
+/// How many messages a second `parley bot` sends and hears in an encrypted group, and its memory.
+/// The argument is the number of messages.
 final class GatewayBenchmark {
 
   private GatewayBenchmark() {}
@@ -63,7 +61,7 @@ final class GatewayBenchmark {
     return options.withHttp(options.http().withRates(RateLimit.OFF, RateLimit.OFF));
   }
 
-  /** One message follows the other, as in one chat. */
+  /// One message follows the other, as in one chat.
   private static void measure(RunningBot bot, String what, int count, IntConsumer message) {
     Duration cpuBefore = bot.process.info().totalCpuDuration().orElseThrow();
     long start = System.nanoTime();

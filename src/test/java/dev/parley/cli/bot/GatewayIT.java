@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code parley bot} in a private network, as its programs and its people see it. */
+/// `parley bot` in a private network, as its programs and its people see it.
 @Tag("slow")
 class GatewayIT {
 

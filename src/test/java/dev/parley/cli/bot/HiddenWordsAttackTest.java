@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member tries to give a bot commands that the web client shows to nobody. */
+/// A member tries to give a bot commands that the web client shows to nobody.
 @Tag("slow")
 class HiddenWordsAttackTest {
 
@@ -75,7 +75,7 @@ class HiddenWordsAttackTest {
         .key();
   }
 
-  /** Returns the updates up to that of a last text, without it. */
+  /// Returns the updates up to that of a last text, without it.
   private List<JsonObject> updates() {
     send(Content.Text.of("The end"));
     List<JsonObject> all = new ArrayList<>();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** As in Telegram, deleting a message never brings an earlier reply keyboard back. */
+/// As in Telegram, deleting a message never brings an earlier reply keyboard back.
 @Tag("slow")
 class ReplyKeyboardTest {
 
@@ -71,7 +71,7 @@ class ReplyKeyboardTest {
     call("deleteMessage", JsonObject.of("message_id", number));
   }
 
-  /** Waits until Ada has exactly these texts, newest first, each with its buttons. */
+  /// Waits until Ada has exactly these texts, newest first, each with its buttons.
   private void assertShown(String... texts) {
     await().untilAsserted(() -> assertThat(shown()).containsExactly(texts));
   }

@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** {@code parley bot} in a process of its own, and a program that calls it. */
+/// `parley bot` in a process of its own, and a program that calls it.
 final class RunningBot implements AutoCloseable {
 
   private static final HttpClient HTTP =
@@ -31,7 +31,7 @@ final class RunningBot implements AutoCloseable {
   private final Path err;
   private long offset;
 
-  /** Its key file is {@code bot.json} in the directory. */
+  /// Its key file is `bot.json` in the directory.
   RunningBot(Path directory, String... options) throws IOException {
     out = Files.createTempFile(Files.createDirectories(directory), "bot", ".out");
     err = Files.createTempFile(directory, "bot", ".err");
@@ -63,7 +63,7 @@ final class RunningBot implements AutoCloseable {
     }
   }
 
-  /** Waits for a line of the output, and returns one of its fields. */
+  /// Waits for a line of the output, and returns one of its fields.
   private String field(String name, String inLine) {
     Pattern field =
         Pattern.compile("(?m)^(?=.*" + Pattern.quote(inLine) + ").*\\b" + name + "=(\\S+).*\n");
@@ -93,10 +93,8 @@ final class RunningBot implements AutoCloseable {
     return api() + "/bot" + token() + '/' + method;
   }
 
-  /**
-   * @param body null for a GET
-   * @param headers names and values in turn
-   */
+  /// @param body null for a GET
+  /// @param headers names and values in turn
   static HttpResponse<String> request(String url, String body, String... headers) {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url));
     if (headers.length > 0) {
@@ -108,7 +106,7 @@ final class RunningBot implements AutoCloseable {
     return await(HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()));
   }
 
-  /** Posts a multipart form with the boundary {@code b}, in one HTTP chunk for each string. */
+  /// Posts a multipart form with the boundary `b`, in one HTTP chunk for each string.
   HttpResponse<String> postInChunks(String method, String... chunks) {
     List<byte[]> bytes = Stream.of(chunks).map(it -> it.getBytes(StandardCharsets.UTF_8)).toList();
     HttpRequest request =
@@ -119,7 +117,7 @@ final class RunningBot implements AutoCloseable {
     return await(HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()));
   }
 
-  /** The whole answer. The parameters are names and values in turn. */
+  /// The whole answer. The parameters are names and values in turn.
   JsonObject attempt(String method, Object... parameters) {
     JsonObject json = new JsonObject();
     for (int i = 0; i < parameters.length; i += 2) {
@@ -135,7 +133,7 @@ final class RunningBot implements AutoCloseable {
     return answer.getValue("result") instanceof JsonObject result ? result : answer;
   }
 
-  /** Confirms the last update, and waits for the next. */
+  /// Confirms the last update, and waits for the next.
   JsonObject nextUpdate() {
     JsonObject update =
         await()
@@ -149,12 +147,12 @@ final class RunningBot implements AutoCloseable {
     return update;
   }
 
-  /** Sends a POSIX signal, such as STOP or CONT. */
+  /// Sends a POSIX signal, such as STOP or CONT.
   void signal(String name) throws IOException, InterruptedException {
     new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor();
   }
 
-  /** Kills the gateway. */
+  /// Kills the gateway.
   @Override
   public void close() {
     await(process.destroyForcibly().onExit());

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the gateway has accepted arrives once, wherever its first run has stopped. */
+/// What the gateway has accepted arrives once, wherever its first run has stopped.
 @Tag("slow")
 class SendQueueTest {
 
@@ -59,7 +59,7 @@ class SendQueueTest {
     await(vertx.close());
   }
 
-  /** Runs a queue, and ends it with all that its client is doing. */
+  /// Runs a queue, and ends it with all that its client is doing.
   private void run(URI node, Consumer<SendQueue> work) {
     ParleyClientImpl plain =
         ParleyClientImpl.create(vertx, ClientOptions.of(node, key).withClock(club.clock));

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How the texts of Telegram, Slack and Mattermost become Parley's. */
+/// How the texts of Telegram, Slack and Mattermost become Parley's.
 class TextFormatsTest {
 
-  /** In the tables, ¶ is a line break. */
+  /// In the tables, ¶ is a line break.
   private static Text read(String format, String source) {
     String text = source.replace('¶', '\n');
     return switch (format) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reactions, edits, deletes, forwarding, timers and mentions on the command line. */
+/// Reactions, edits, deletes, forwarding, timers and mentions on the command line.
 @Tag("slow")
 class ChangeCommandsTest {
 
@@ -89,7 +89,7 @@ class ChangeCommandsTest {
     return result;
   }
 
-  /** Returns the short id. */
+  /// Returns the short id.
   private String send(String user, String to, String text) {
     String receipt = ok(user, "send", to, text, "--committed", "--json").out();
     return new JsonObject(receipt).getString("id").substring(0, 6);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Alice runs the interactive chat, and Bob answers with commands. */
+/// Alice runs the interactive chat, and Bob answers with commands.
 class LineChatTest {
 
   @TempDir private Path home;

@@ -71,7 +71,7 @@ class DemosCommandTest {
     return new InProcessCli().run(words(who, action, more));
   }
 
-  /** Somebody who listens for one message meanwhile. */
+  /// Somebody who listens for one message meanwhile.
   private static CompletableFuture<Result> listening(String who, String... more) {
     String[] words = words(who, "listen", "--count", "1", "--seconds", "30");
     List<String> all = new ArrayList<>(List.of(words));

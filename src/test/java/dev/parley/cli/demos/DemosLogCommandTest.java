@@ -40,7 +40,7 @@ class DemosLogCommandTest {
   private PrivateKey key;
   private Mail mail;
 
-  /** The mail stays open while commands read its log. */
+  /// The mail stays open while commands read its log.
   @BeforeEach
   void write() throws Exception {
     key = HostKeyFile.loadOrCreate(data.resolve("node.key"), KeyType.SECP256K1, new Random(5));

@@ -46,10 +46,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Messages wait for several people, who run every command of {@code parley demos} before they read
- * them. All of them arrive, once and in order, from this node's servers and from the original ones.
- */
+/// Messages wait for several people, who run every command of `parley demos` before they read them.
+/// All of them arrive, once and in order, from this node's servers and from the original ones.
 @Tag("slow")
 @Order(2)
 @ExtendWith(VertxExtension.class)
@@ -194,7 +192,7 @@ class DemosMailIT {
     return run(words);
   }
 
-  /** Servers take 30 registrations a minute from one machine, so not everybody tries everything. */
+  /// Servers take 30 registrations a minute from one machine, so not everybody tries everything.
   private void l2ps(String server) throws IOException {
     String sender = DemosKeysCommand.address(keys(0));
     sendOnL2ps(server);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server forgets what it has sent; the commands of {@code parley demos} must not. */
+/// A server forgets what it has sent; the commands of `parley demos` must not.
 class DemosMailTest {
 
   @TempDir static Path directory;
@@ -61,7 +61,7 @@ class DemosMailTest {
     return new InProcessCli().run(words.toArray(String[]::new));
   }
 
-  /** Five messages that wait for somebody, whose key the sender has known before. */
+  /// Five messages that wait for somebody, whose key the sender has known before.
   private static void fiveWaitFor(String who) {
     KnownKeysFile known = new KnownKeysFile(vertx, directory.resolve("alice.peers"), server.url());
     await(known.remember(who, keys(who).kem().publicKey()));

@@ -13,13 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Both Demos messaging servers on one port, as the original has them: who registers gets all that
- * waits at once, and what was written to a socket is forgotten. Runs on one event loop.
- */
+/// Both Demos messaging servers on one port, as the original has them: who registers gets all that
+/// waits at once, and what was written to a socket is forgotten. Runs on one event loop.
 final class OriginalServer implements AutoCloseable {
 
-  /** Somebody who is there. */
+  /// Somebody who is there.
   private record Peer(ServerWebSocket socket, JsonArray key) {}
 
   private final Map<String, Peer> peers = new LinkedHashMap<>();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Somebody tries to read, to plant or to prolong an unlocked key. */
+/// Somebody tries to read, to plant or to prolong an unlocked key.
 class UnlockedKeysAttackTest {
 
   private static final byte[] KEY_FILE = "{the key file}".getBytes(StandardCharsets.UTF_8);

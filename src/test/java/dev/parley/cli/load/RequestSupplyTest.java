@@ -14,7 +14,7 @@ class RequestSupplyTest {
   private final AtomicLong seconds = new AtomicLong();
   private final AtomicInteger signatures = new AtomicInteger();
 
-  /** Its requests consist of their index, and of their timestamp in seconds. */
+  /// Its requests consist of their index, and of their timestamp in seconds.
   private RequestSupply supply(long total) {
     return new RequestSupply(
         total,

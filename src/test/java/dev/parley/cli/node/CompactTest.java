@@ -47,7 +47,7 @@ class CompactTest {
 
   @TempDir private Path data;
 
-  /** Leaves one message, and the deleted ones in a table. */
+  /// Leaves one message, and the deleted ones in a table.
   @BeforeEach
   void expireMessages() {
     StoreOptions options = NodeOptions.storeIn(data);

@@ -41,12 +41,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Directives and conditions on real nodes of a private network, through the Java client. */
+/// Directives and conditions on real nodes of a private network, through the Java client.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class DeletedTextsTest {
 
-  /** The nodes live two hours ago; the export goes by the real time. */
+  /// The nodes live two hours ago; the export goes by the real time.
   private final InstantSource clock =
       InstantSource.offset(InstantSource.system(), Duration.ofHours(-2));
 

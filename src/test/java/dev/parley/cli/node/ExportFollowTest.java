@@ -52,7 +52,7 @@ class ExportFollowTest {
   private Path data;
   private Parley node;
 
-  /** The command, in a thread of its own. */
+  /// The command, in a thread of its own.
   private final class Following {
 
     private final StringWriter out = new StringWriter();
@@ -69,7 +69,7 @@ class ExportFollowTest {
       commands.add(this);
     }
 
-    /** Waits until a cursor follows that many different records, and returns all lines to it. */
+    /// Waits until a cursor follows that many different records, and returns all lines to it.
     List<String> linesWith(int records) {
       return await()
           .atMost(Duration.ofMinutes(2))
@@ -126,7 +126,7 @@ class ExportFollowTest {
         .startsWith("new=" + records.size() + " ");
   }
 
-  /** The lines with records of a whole export. */
+  /// The lines with records of a whole export.
   private List<String> exported() {
     List<String> lines = succeeds("export", data).lines().toList();
     return lines.subList(1, lines.size() - 1);

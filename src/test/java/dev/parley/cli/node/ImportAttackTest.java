@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody hands an operator an export file that was made or changed to do harm. */
+/// Somebody hands an operator an export file that was made or changed to do harm.
 @ExtendWith(VertxExtension.class)
 @Tag("slow")
 class ImportAttackTest {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands for operators, against private nodes. */
+/// The commands for operators, against private nodes.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class PrivateNodesTest {

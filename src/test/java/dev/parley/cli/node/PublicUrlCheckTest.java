@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Anybody may answer at the public URL, and with anything. */
+/// Anybody may answer at the public URL, and with anything.
 @OwnJvm("it reads the log")
 @ExtendWith(VertxExtension.class)
 class PublicUrlCheckTest {
@@ -139,7 +139,7 @@ class PublicUrlCheckTest {
     assertThat(json).doesNotContain("\u009b").contains("\\u009b2J");
   }
 
-  /** Starts a server that poses as the node, and returns its URL. */
+  /// Starts a server that poses as the node, and returns its URL.
   private String answerUpgrades(Handler<HttpServerResponse> answer) {
     return "http://127.0.0.1:"
         + await(

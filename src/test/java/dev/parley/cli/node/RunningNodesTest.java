@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code stats --node} and {@code doctor}, on real nodes that do not meet. */
+/// `stats --node` and `doctor`, on real nodes that do not meet.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class RunningNodesTest {

@@ -48,7 +48,7 @@ class NetworkNoiseTest {
     assertThat(logged("dev.parley.cli.node.NodeCommand", 0, thrown)).isEqualTo(100);
   }
 
-  /** How many of 100 errors pass. */
+  /// How many of 100 errors pass.
   private long logged(String logger, long millis, Exception thrown) {
     LoggingEvent event = new LoggingEvent();
     event.setLoggerName(logger);

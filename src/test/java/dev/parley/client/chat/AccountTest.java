@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A key file is the whole account. */
+/// A key file is the whole account.
 @Tag("slow")
 class AccountTest {
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an application does with a chat client, through the stable API alone. */
+/// What an application does with a chat client, through the stable API alone.
 @Tag("slow")
 class ApplicationTest {
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A device fetches all accepted chats from a node that keeps messages for a year. */
+/// A device fetches all accepted chats from a node that keeps messages for a year.
 @Tag("slow")
 class BackfillTest {
 
@@ -61,7 +61,7 @@ class BackfillTest {
     return await(ada.chat.fetchAll(_ -> {}));
   }
 
-  /** A new program fetches so many pages of two messages, and ends. */
+  /// A new program fetches so many pages of two messages, and ends.
   private FetchProgress fetchPages(int pages) {
     AtomicInteger left = new AtomicInteger(pages);
     return new Backfill(ada.start(ada.storage).reader(), 2, () -> left.getAndDecrement() > 0)

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** One record on which Bob's device fails harms only itself. */
+/// One record on which Bob's device fails harms only itself.
 @Tag("slow")
 class BadRecordTest {
 

@@ -35,7 +35,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 
-/** A node with users who chat through it. */
+/// A node with users who chat through it.
 final class ChatUsers implements AutoCloseable {
 
   final Vertx vertx = Vertx.vertx();
@@ -52,7 +52,7 @@ final class ChatUsers implements AutoCloseable {
     this.node = ClientTestNode.keeping(retention, directory.resolve("node"), clock);
   }
 
-  /** A user with a published key and a history. */
+  /// A user with a published key and a history.
   final class User {
     final SigningKey key = SigningKey.random();
     final Address address = key.address();
@@ -66,20 +66,20 @@ final class ChatUsers implements AutoCloseable {
       await(chat.encrypted().keys().status());
     }
 
-    /** The storage of a new device, which has only the secrets that the user has now. */
+    /// The storage of a new device, which has only the secrets that the user has now.
     ChatStorageImpl newStorage() {
       ChatStorageImpl empty = ChatStorageImpl.inMemory();
       empty.keys().update(_ -> storage.keys().read());
       return empty;
     }
 
-    /** Sends entries as another client would. */
+    /// Sends entries as another client would.
     void sendsEntries(ChatClientImpl from, Recipient to, MapEntry... entries) {
       Draft draft = Draft.control(ReadMessage.SHARED_SETTINGS, MapEntry.encode(List.of(entries)));
       await(from.encrypted().send(to, draft, WriteConcern.COMMITTED));
     }
 
-    /** Another program of this user. */
+    /// Another program of this user.
     ChatClientImpl start(ChatStorageImpl with) {
       return ChatClientImpl.create(vertx, ClientOptions.of(node.url(), key).withClock(clock), with);
     }
@@ -95,19 +95,19 @@ final class ChatUsers implements AutoCloseable {
           .key();
     }
 
-    /** Sends anything, without the checks of the chat client. */
+    /// Sends anything, without the checks of the chat client.
     Hash sends(Recipient to, Content content) {
       return await(chat.encrypted().send(to, content.toDraft(), WriteConcern.COMMITTED))
           .receipt()
           .key();
     }
 
-    /** Another program of this user, which has seen nothing yet. */
+    /// Another program of this user, which has seen nothing yet.
     ChatClientImpl withoutHistory() {
       return start(TestStorage.withKeys(storage.keys()));
     }
 
-    /** All that the storage has, decrypted. */
+    /// All that the storage has, decrypted.
     String files() {
       return TestStorage.dump(storage);
     }
@@ -138,7 +138,7 @@ final class ChatUsers implements AutoCloseable {
     return new User();
   }
 
-  /** The events of a client, from when its stream is ready. */
+  /// The events of a client, from when its stream is ready.
   static final class Events {
     private final BlockingQueue<ChatEvent> events = new LinkedBlockingQueue<>();
 

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Account deletion and removal with data, at two nodes and on the devices of other members. */
+/// Account deletion and removal with data, at two nodes and on the devices of other members.
 @Tag("slow")
 class DeletedAccountTest {
 
@@ -113,7 +113,7 @@ class DeletedAccountTest {
     return ada.storage().history().find(general.chat(), oldText).posted().erased() != null;
   }
 
-  /** Returns the records of some users in the exports of both nodes, except for ops and grants. */
+  /// Returns the records of some users in the exports of both nodes, except for ops and grants.
   private List<SignedRecord> exported(ChatClientImpl... users) {
     return exportedWithGrants(users).stream()
         .filter(record -> !(record instanceof Message it && it.directive().isAddressed()))
@@ -153,7 +153,7 @@ class DeletedAccountTest {
     return filesOfNodes("files").stream().filter(file -> file.length() >= PHOTO.length).toList();
   }
 
-  /** Searches both data directories for signatures, which no compression shortens. */
+  /// Searches both data directories for signatures, which no compression shortens.
   private List<File> filesWith(List<SignedRecord> records) throws IOException {
     List<File> found = new ArrayList<>();
     for (File file : filesOfNodes("")) {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Several devices of one user. */
+/// Several devices of one user.
 @Tag("slow")
 class DevicesAgreeTest {
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A text that a node has stored is not encrypted again, since later members could read it. */
+/// A text that a node has stored is not encrypted again, since later members could read it.
 class EarlierAttemptsTest {
 
   private static ChatUsers chatters;
@@ -39,7 +39,7 @@ class EarlierAttemptsTest {
   private final Hash group = board.chat(ada.address);
   private final String messages = board.path() + "/messages";
 
-  /** Stands in for a sibling that lacks the first attempt when it gets the second request. */
+  /// Stands in for a sibling that lacks the first attempt when it gets the second request.
   private final LyingNode sibling = new LyingNode(chatters.node);
 
   private final LossyProxy proxy = new LossyProxy(chatters.vertx, sibling.url());

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is deleted or has disappeared is in no file of the device. */
+/// What is deleted or has disappeared is in no file of the device.
 @Tag("slow")
 class ErasingTest {
 

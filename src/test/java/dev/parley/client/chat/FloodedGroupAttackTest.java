@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ops that a hostile node pushes into a group do not break it for the clients of its members. */
+/// Ops that a hostile node pushes into a group do not break it for the clients of its members.
 @Tag("slow")
 class FloodedGroupAttackTest {
 

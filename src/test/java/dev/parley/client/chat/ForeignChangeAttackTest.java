@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Mallory's client skips its checks, and sends changes of other people's messages to a node. */
+/// Mallory's client skips its checks, and sends changes of other people's messages to a node.
 class ForeignChangeAttackTest {
 
   @TempDir private static Path directory;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Mallory writes replies that would put words into somebody's mouth. */
+/// Mallory writes replies that would put words into somebody's mouth.
 class ForgedQuoteAttackTest {
 
   @TempDir private static Path directory;

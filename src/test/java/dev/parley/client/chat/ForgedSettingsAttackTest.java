@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Others try to change what a user's devices agree on. */
+/// Others try to change what a user's devices agree on.
 @Tag("slow")
 class ForgedSettingsAttackTest {
 

@@ -24,7 +24,7 @@ import dev.parley.protocol.records.Terms;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The node of a listed group is hostile. */
+/// The node of a listed group is hostile.
 class GroupInfoAttackTest {
 
   private static final long NOW = 1_765_972_800_000L;

@@ -8,7 +8,7 @@ import dev.parley.protocol.records.MemberOp;
 import java.util.Comparator;
 import java.util.List;
 
-/** Lists the changes of a group as a client would describe them, oldest first. */
+/// Lists the changes of a group as a client would describe them, oldest first.
 public final class GroupUpdates {
 
   private GroupUpdates() {}

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Dora's phone is stolen, and she goes on with a new key. */
+/// Dora's phone is stolen, and she goes on with a new key.
 @Tag("slow")
 class KeyChangeClientTest {
 

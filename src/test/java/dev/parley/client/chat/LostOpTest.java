@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The response to an op is lost, and the node refuses the repeated request. */
+/// The response to an op is lost, and the node refuses the repeated request.
 class LostOpTest {
 
   private static ChatUsers chatters;

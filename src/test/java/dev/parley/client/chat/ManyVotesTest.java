@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each member of a full group votes. Allocated memory measures the work, on any machine. */
+/// Each member of a full group votes. Allocated memory measures the work, on any machine.
 @Tag("slow")
 class ManyVotesTest {
 
@@ -61,7 +61,7 @@ class ManyVotesTest {
     assertThat(bytesToTakeIn(1_000, comesPollFirst)).isLessThan(20 * ofFew);
   }
 
-  /** Takes in the votes one by one, as a stream of events does, and shows the poll. */
+  /// Takes in the votes one by one, as a stream of events does, and shows the poll.
   private static long bytesToTakeIn(int members, boolean comesPollFirst) {
     GroupState state = groupOf(members);
     ChatStorageImpl storage = ChatStorageImpl.inMemory();

@@ -103,7 +103,7 @@ class MentionHintsTest {
     return send(author, mentioning(user));
   }
 
-  /** Sends a text from a program that then ends, which waits for the hints. */
+  /// Sends a text from a program that then ends, which waits for the hints.
   private Hash send(ChatUsers.User author, Outgoing text) {
     ChatClient client = author.start(author.storage);
     Hash id = await(client.send(group, text)).receipt().key();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A sender puts words under a mention that are not the name of the user whom it mentions. */
+/// A sender puts words under a mention that are not the name of the user whom it mentions.
 @Tag("slow")
 class MisleadingMentionAttackTest {
 

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A device shows what it has stored, whatever the node has lost and whether it answers. */
+/// A device shows what it has stored, whatever the node has lost and whether it answers.
 @Tag("slow")
 class OfflineReadingTest {
-  /** Nobody listens there. */
+  /// Nobody listens there.
   private static final URI NOWHERE = URI.create("http://127.0.0.1:9");
 
   @TempDir private Path directory;

@@ -27,10 +27,8 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/**
- * Measures the client's CPU time for opening an encrypted dialog of 10 000 texts, with and without
- * 5 000 changes among them. Its argument is an empty directory.
- */
+/// Measures the client's CPU time for opening an encrypted dialog of 10 000 texts, with and without
+/// 5 000 changes among them. Its argument is an empty directory.
 public final class OpenChatBenchmark {
 
   private static final int TEXTS = 10_000;
@@ -38,10 +36,10 @@ public final class OpenChatBenchmark {
 
   private OpenChatBenchmark() {}
 
-  /** A dialog, and the user who reads it. */
+  /// A dialog, and the user who reads it.
   private record Dialog(ChatUsers chatters, User reader, Recipient with) {
 
-    /** A new client, as after a start. It blocks, so all its work is on this thread. */
+    /// A new client, as after a start. It blocks, so all its work is on this thread.
     ChatClient start(User user, ChatStorage storage) {
       return ChatClient.of(
           ParleyClient.blocking(ClientOptions.of(chatters.node.url(), user.key)), storage);
@@ -80,7 +78,7 @@ public final class OpenChatBenchmark {
           .withHlc(Hlc.of(ts, 0));
     }
 
-    /** Returns the milliseconds of CPU time. */
+    /// Returns the milliseconds of CPU time.
     double read(ChatStorage storage, int limit, boolean allPages) {
       long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
       ChatClient client = start(reader, storage);
@@ -92,7 +90,7 @@ public final class OpenChatBenchmark {
     }
   }
 
-  /** Of ten changes, seven are reactions, two are edits and one is a delete. */
+  /// Of ten changes, seven are reactions, two are edits and one is a delete.
   private static Content change(int number, Hash target) {
     if (number == 0) {
       return new Content.Delete(List.of(target));

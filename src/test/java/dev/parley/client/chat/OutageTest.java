@@ -16,7 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a chat client does when its node stops, or when it is closed itself. */
+/// What a chat client does when its node stops, or when it is closed itself.
 class OutageTest {
 
   @TempDir private Path directory;

@@ -56,7 +56,7 @@ class OutboxTest {
     return outbox;
   }
 
-  /** Runs a program of Ada, and ends it with whatever it has not sent. */
+  /// Runs a program of Ada, and ends it with whatever it has not sent.
   private void runAt(URI node, Consumer<Outbox> program) {
     ChatClient client =
         ChatClient.create(
@@ -73,7 +73,7 @@ class OutboxTest {
     Stream.of(texts).forEach(text -> await(outbox.add(ben.dialog, Outgoing.of(text))));
   }
 
-  /** Sends what is left, and returns the texts that Ben has then. */
+  /// Sends what is left, and returns the texts that Ben has then.
   private List<ChatMessage> delivered() {
     Outbox outbox = outbox(ada.chat);
     await().until(() -> await(outbox.entries()).isEmpty());
@@ -128,7 +128,7 @@ class OutboxTest {
     assertThat(ben.reads(ada.dialog)).map(ChatMessage::text).containsExactly("passes");
   }
 
-  /** Runs a program of Ada whose uploads do not end. */
+  /// Runs a program of Ada whose uploads do not end.
   private void whileUploading(Consumer<Outbox> program) {
     LossyProxy proxy = new LossyProxy(chatters.vertx, chatters.node.url());
     proxy.hold((path, _) -> path.startsWith("/files/"), Promise.promise().future());

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pictures of people and groups reach others, unless they could harm a decoder. */
+/// Pictures of people and groups reach others, unless they could harm a decoder.
 @Tag("slow")
 class ProfilePictureAttackTest {
 
@@ -80,7 +80,7 @@ class ProfilePictureAttackTest {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** The header, one chunk of zeros and the end, without checksums. */
+  /// The header, one chunk of zeros and the end, without checksums.
   private static byte[] png(int width, int height, String chunk, int length) {
     ByteBuffer out = ByteBuffer.allocate(57 + length).put(latin1("\u0089PNG\r\n\u001a\n"));
     out.putInt(13).put(latin1("IHDR")).putInt(width).putInt(height).put(new byte[9]);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An admin's device signs the deletes again that a purge has taken off the nodes. */
+/// An admin's device signs the deletes again that a purge has taken off the nodes.
 @Tag("slow")
 class PurgedDeletesTest {
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member sends 10 000 reactions to one message. */
+/// A member sends 10 000 reactions to one message.
 @Tag("slow")
 class ReactionFloodAttackTest {
 

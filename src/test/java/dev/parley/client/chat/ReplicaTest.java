@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A device is a replica: it loses nothing when a node or its own program does. */
+/// A device is a replica: it loses nothing when a node or its own program does.
 @Tag("slow")
 class ReplicaTest {
   @TempDir private Path directory;

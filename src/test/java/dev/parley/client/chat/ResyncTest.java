@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A stream delivers the missed messages even if the node no longer knows its cursor. */
+/// A stream delivers the missed messages even if the node no longer knows its cursor.
 @Tag("slow")
 class ResyncTest {
 
@@ -49,7 +49,7 @@ class ResyncTest {
     return cursor.replaceFirst("-\\p{XDigit}{8}", "-00000000");
   }
 
-  /** Runs the bot until it has handled a message, and returns its cursor as an unknown one. */
+  /// Runs the bot until it has handled a message, and returns its cursor as an unknown one.
   private String stopAfter(String text) throws InterruptedException {
     ChatClientImpl client = bot.start(bot.storage);
     Events events = new Events(client);
@@ -59,7 +59,7 @@ class ResyncTest {
     return unknown(cursor);
   }
 
-  /** Returns the events after the resync, up to the checkpoint that ends it. */
+  /// Returns the events after the resync, up to the checkpoint that ends it.
   private List<ChatEvent> resume(ChatStorageImpl storage, String cursor)
       throws InterruptedException {
     ChatClientImpl client = bot.start(storage);
@@ -102,7 +102,7 @@ class ResyncTest {
     assertThat(texts(resume(bot.storage, cursor))).containsExactly("missed");
   }
 
-  /** Without a history, the device cannot tell whether such a message has arrived late. */
+  /// Without a history, the device cannot tell whether such a message has arrived late.
   @Test
   void an_empty_storage_also_gets_the_messages_of_the_two_hours_before_the_cursor()
       throws InterruptedException {

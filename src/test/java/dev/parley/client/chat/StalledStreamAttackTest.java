@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A sender makes a group that the node always fails to serve, to block the victim's stream. */
+/// A sender makes a group that the node always fails to serve, to block the victim's stream.
 @Tag("slow")
 class StalledStreamAttackTest {
 
@@ -52,7 +52,7 @@ class StalledStreamAttackTest {
     }
   }
 
-  /** It is slow because the client pauses between its attempts. */
+  /// It is slow because the client pauses between its attempts.
   @Test
   void an_event_is_not_tried_again_after_the_client_has_given_up_its_request(
       @TempDir Path directory) {

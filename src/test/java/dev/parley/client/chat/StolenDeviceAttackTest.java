@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A thief has Dora's key, and tries to keep what it gives. */
+/// A thief has Dora's key, and tries to keep what it gives.
 @Tag("slow")
 class StolenDeviceAttackTest {
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How Ada's device stores responses. */
+/// How Ada's device stores responses.
 class StoredResponsesTest {
 
   private static final long NOW = 1_765_972_800_000L;

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Ben has changed his client. This is Ada's device. */
+/// Ben has changed his client. This is Ada's device.
 class VotesAttackTest {
 
   private static final long NOW = 1_765_972_800_000L;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nothing is hidden or lost, although the node's clock was ahead and is put back. */
+/// Nothing is hidden or lost, although the node's clock was ahead and is put back.
 @Tag("slow")
 class WrongClockTest {
 

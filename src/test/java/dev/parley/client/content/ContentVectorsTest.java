@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The examples of content that the web client's tests read too. */
+/// The examples of content that the web client's tests read too.
 class ContentVectorsTest {
 
   private static JsonNode vectors() throws IOException {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Somebody signs a name that clients would not let him choose. */
+/// Somebody signs a name that clients would not let him choose.
 class DeceivingNameAttackTest {
 
   private static IdentityBlob signedBy(byte[] name) {

@@ -20,13 +20,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A member sends what no honest client would. It is ignored or bounded, and harms nothing else. */
+/// A member sends what no honest client would. It is ignored or bounded, and harms nothing else.
 class HostileChangeAttackTest {
 
   private static final long DEMOTED_AT = 9_000;
   private static final long YEAR_LATER = 365 * Hlc.DAY_MS;
 
-  /** Ada is an admin, Ben and Cy are members, and Dan was an admin until {@link #DEMOTED_AT}. */
+  /// Ada is an admin, Ben and Cy are members, and Dan was an admin until [#DEMOTED_AT].
   private final Story group =
       Story.all().stream()
           .filter(story -> story.toString().startsWith("a former admin deletes nothing"))

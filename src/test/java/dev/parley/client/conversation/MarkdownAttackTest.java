@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Markdown that is built to be slow, or to make a link look like another. */
+/// Markdown that is built to be slow, or to make a link look like another.
 class MarkdownAttackTest {
 
   private static final int STEPS_PER_CHARACTER = 30;
 
-  /** A word from its first letter to its last. */
+  /// A word from its first letter to its last.
   private static final Pattern WORD = Pattern.compile("[A-Z](\\S*[A-Z])?");
 
   @Test

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** The examples of Markdown that the web client's tests read too. */
+/// The examples of Markdown that the web client's tests read too.
 class MarkdownTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();

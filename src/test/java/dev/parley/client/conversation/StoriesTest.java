@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The stories of the documentation, which the web client's tests run too. */
+/// The stories of the documentation, which the web client's tests run too.
 class StoriesTest {
 
   static List<Story> stories() {
@@ -54,7 +54,7 @@ class StoriesTest {
         });
   }
 
-  /** The story's own ops, its messages and its purges. */
+  /// The story's own ops, its messages and its purges.
   private static List<Object> arrivals(Story story) {
     List<MemberOp> ops = story.ops();
     List<Object> arrivals =
@@ -64,7 +64,7 @@ class StoriesTest {
     return arrivals;
   }
 
-  /** The records arrive at intervals, the last one at the story's time. */
+  /// The records arrive at intervals, the last one at the story's time.
   private static void check(Story story, List<Object> order, long intervalMs) {
     JsonNode expected = story.json();
     List<Object> steps =
@@ -110,7 +110,7 @@ class StoriesTest {
     }
   }
 
-  /** Such an edit never counts, and the store erases it early if it arrives before its target. */
+  /// Such an edit never counts, and the store erases it early if it arrives before its target.
   private static boolean isWithdrawnEdit(Posted message, Story story) {
     return message.content() instanceof Content.Edit edit
         && story.messages().stream()

@@ -51,15 +51,15 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A story of the documentation, as the records that a device would have. */
+/// A story of the documentation, as the records that a device would have.
 record Story(JsonNode json) {
 
-  /** Later than all records, since those after a retirement are hidden. */
+  /// Later than all records, since those after a retirement are hidden.
   private static final long RETIRED_AT = 4_000_000_000_000L;
 
   private static final JsonNode FILE = read();
 
-  /** A client needs a private key, so the users get real addresses, in the order of the file's. */
+  /// A client needs a private key, so the users get real addresses, in the order of the file's.
   private static final List<String> USERS = List.of("ada", "ben", "cy", "dan", "eve");
 
   private static final List<SigningKey> KEYS =
@@ -101,7 +101,7 @@ record Story(JsonNode json) {
     return Hash.of(ByteBuffer.allocate(Hash.LENGTH).putInt(Hash.LENGTH - 4, number).array());
   }
 
-  /** A first attempt has the id that its repeat derives for it. */
+  /// A first attempt has the id that its repeat derives for it.
   private Hash messageId(int number) {
     for (JsonNode message : json.get("messages")) {
       if (message.has("repeats") && message.get("repeats").get(0).asInt() == number) {
@@ -159,7 +159,7 @@ record Story(JsonNode json) {
     return user(user.equals(user("ada")) ? "ben" : "ada");
   }
 
-  /** The ops with which every group begins, and then the story's own. */
+  /// The ops with which every group begins, and then the story's own.
   List<MemberOp> ops() {
     Map<String, Hash> ids = new HashMap<>();
     List<MemberOp> ops = new ArrayList<>();
@@ -170,7 +170,7 @@ record Story(JsonNode json) {
     return ops;
   }
 
-  /** A roster with the story's successions and retirements, in which purges are by admins. */
+  /// A roster with the story's successions and retirements, in which purges are by admins.
   List<MemberOp> roster() {
     if (Stream.of("successors", "retired", "purges", "strangers", "network_admins")
         .noneMatch(json::has)) {
@@ -281,7 +281,7 @@ record Story(JsonNode json) {
     return made;
   }
 
-  /** The value of a term, which a story may also give as bytes. */
+  /// The value of a term, which a story may also give as bytes.
   private static Bytes term(JsonNode value, Function<JsonNode, byte[]> encode) {
     return Bytes.of(
         value.has("hex")
@@ -391,7 +391,7 @@ record Story(JsonNode json) {
     return Content.Response.of(target, message.get("kind").asInt(), subKey, hash, payload);
   }
 
-  /** Zeros if the message is no poll. */
+  /// Zeros if the message is no poll.
   private Hash pollHash(int number) {
     for (JsonNode message : json.get("messages")) {
       if (message.get("id").asInt() == number && message.has("poll")) {

@@ -27,11 +27,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The reader's device in a story. Many stories have records that an honest node would refuse or
- * erase, so they are written into the storage, and read through a {@link ChatClient} that is
- * offline.
- */
+/// The reader's device in a story. Many stories have records that an honest node would refuse or
+/// erase, so they are written into the storage, and read through a [ChatClient] that is offline.
 final class StoryDevice implements AutoCloseable {
 
   private static final URI NO_NODE = URI.create("http://127.0.0.1:1");
@@ -66,7 +63,7 @@ final class StoryDevice implements AutoCloseable {
             });
   }
 
-  /** Stores an op or a message, and erases what is due at that time. */
+  /// Stores an op or a message, and erases what is due at that time.
   void receive(Object record, long timeMs) {
     nowMs = timeMs;
     History history = storage.history();

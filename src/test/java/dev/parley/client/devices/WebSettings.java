@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 
-/** Makes the entries of the shared settings that Java reads, but only the web client writes. */
+/// Makes the entries of the shared settings that Java reads, but only the web client writes.
 public record WebSettings(InstantSource clock) {
 
   public MapEntry nickname(Address user, String name) {
@@ -35,7 +35,7 @@ public record WebSettings(InstantSource clock) {
     return entry(EntryKind.SETTING, SharedSettings.READ_RECEIPTS, SharedSettings.FALSE);
   }
 
-  /** Returns the names in the device list, which only the web client shows. */
+  /// Returns the names in the device list, which only the web client shows.
   public static List<String> deviceNames(SharedSettings settings) {
     return settings.state.rows(EntryKind.DEVICE).stream()
         .map(row -> row.effect().view())

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Strangers fill what a device remembers, so that it forgets what protects it from its node. */
+/// Strangers fill what a device remembers, so that it forgets what protects it from its node.
 class CrowdingOutAttackTest {
 
   @TempDir private Path directory;

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The operator of a node searches everything that it has on its disk. */
+/// The operator of a node searches everything that it has on its disk.
 class CuriousOperatorAttackTest {
 
   @TempDir private Path data;

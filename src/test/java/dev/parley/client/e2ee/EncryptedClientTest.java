@@ -72,7 +72,7 @@ class EncryptedClientTest {
     return await(alice.client().plain().groups().create(ChatKind.GROUP, "Tea", members)).chat();
   }
 
-  /** The messages as the node has them. */
+  /// The messages as the node has them.
   private static List<Message> stored(TestDevice reader, Recipient with) {
     return await(reader.client().plain().recordPage(with, MessageFilter.latest(500))).records();
   }

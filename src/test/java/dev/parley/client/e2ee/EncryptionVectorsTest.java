@@ -39,7 +39,7 @@ import org.bouncycastle.pqc.crypto.xwing.XWingKEMExtractor;
 import org.bouncycastle.pqc.crypto.xwing.XWingPrivateKeyParameters;
 import org.junit.jupiter.api.Test;
 
-/** The published examples of encryption, byte by byte. */
+/// The published examples of encryption, byte by byte.
 class EncryptionVectorsTest {
 
   private static final JsonNode VECTORS = read("e2ee");

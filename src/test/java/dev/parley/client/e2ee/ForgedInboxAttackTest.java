@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Alice's node wants her list of conversations to show what her friends never wrote there. */
+/// Alice's node wants her list of conversations to show what her friends never wrote there.
 @Tag("slow")
 class ForgedInboxAttackTest {
 
@@ -186,7 +186,7 @@ class ForgedInboxAttackTest {
         .hasCauseInstanceOf(UntrustedResponseException.class);
   }
 
-  /** A group of Alice and Bob. */
+  /// A group of Alice and Bob.
   private Hash group(TestDevice creator) {
     TestDevice other = creator == alice ? bob : alice;
     return await(

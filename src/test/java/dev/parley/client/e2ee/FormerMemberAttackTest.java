@@ -39,9 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Xaver has all records and every key that ever reached him, and wants to read what is not for him.
- */
+/// Xaver has all records and every key that ever reached him, and wants to read what is not for
+/// him.
 class FormerMemberAttackTest {
 
   @TempDir private static Path data;

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What chat keys cost in requests, keys and answers. */
+/// What chat keys cost in requests, keys and answers.
 @Tag("slow")
 class KeyCostsTest {
 

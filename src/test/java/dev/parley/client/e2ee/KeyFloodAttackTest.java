@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Mallory floods a group with grants, key requests and identities, malformed or not. */
+/// Mallory floods a group with grants, key requests and identities, malformed or not.
 @Tag("slow")
 class KeyFloodAttackTest {
 

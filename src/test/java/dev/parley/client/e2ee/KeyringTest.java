@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Who may get a chat key. The web client runs the same cases. */
+/// Who may get a chat key. The web client runs the same cases.
 class KeyringTest {
 
   private static final Path VECTORS = Path.of("src/test/resources/vectors/may-give.json");

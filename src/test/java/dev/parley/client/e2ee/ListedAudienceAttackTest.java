@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A dishonest node lets keys into its listed group. Every client must compute the same readers. */
+/// A dishonest node lets keys into its listed group. Every client must compute the same readers.
 class ListedAudienceAttackTest {
 
   private final SigningKey root = SigningKey.random();

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 
-/** A node that changes the answers of an honest one. */
+/// A node that changes the answers of an honest one.
 public final class LyingNode implements AutoCloseable {
 
   private final Vertx vertx = Vertx.vertx();
@@ -27,7 +27,7 @@ public final class LyingNode implements AutoCloseable {
   private final HttpClient client = vertx.createHttpClient();
   private final HttpServer server;
 
-  /** By the end of the path. */
+  /// By the end of the path.
   private final Map<String, UnaryOperator<JsonObject>> lies = new ConcurrentHashMap<>();
 
   private final Map<String, UnaryOperator<byte[]>> wrongBytes = new ConcurrentHashMap<>();
@@ -56,37 +56,37 @@ public final class LyingNode implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.actualPort());
   }
 
-  /** Changes all answers to the reads of a path. */
+  /// Changes all answers to the reads of a path.
   public void change(String path, UnaryOperator<JsonObject> lie) {
     lies.put(path, lie);
   }
 
-  /** The same for answers that are not JSON. */
+  /// The same for answers that are not JSON.
   public void changeBytes(String path, UnaryOperator<byte[]> lie) {
     wrongBytes.put(path, lie);
   }
 
-  /** Answers the requests for a path without asking the honest node. */
+  /// Answers the requests for a path without asking the honest node.
   public void answer(String path, JsonObject answer) {
     invented.put(path, answer);
   }
 
-  /** Claims that there is nothing at a path. */
+  /// Claims that there is nothing at a path.
   void hide(String path) {
     hidden.put(path, true);
   }
 
-  /** Answers the requests for a path with a server error. */
+  /// Answers the requests for a path with a server error.
   public void fail(String path) {
     failing.add(path);
   }
 
-  /** Answers the next POST to a path with 409 and this problem. */
+  /// Answers the next POST to a path with 409 and this problem.
   public void refuseOnce(String path, JsonObject problem) {
     conflicts.put(path, problem);
   }
 
-  /** The paths of the requests so far; a test may clear the list. */
+  /// The paths of the requests so far; a test may clear the list.
   public List<String> requests() {
     return requests;
   }

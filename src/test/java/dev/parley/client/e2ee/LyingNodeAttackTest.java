@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Alice's node wants to read what she writes, or to show her what nobody wrote to her. */
+/// Alice's node wants to read what she writes, or to show her what nobody wrote to her.
 class LyingNodeAttackTest {
 
   @TempDir private Path data;
@@ -160,7 +160,7 @@ class LyingNodeAttackTest {
     assertThat(members(group)).containsExactlyInAnyOrder(alice.address(), bob.address());
   }
 
-  /** A group from which Alice has removed Mallory. Her node then shows it as it was before. */
+  /// A group from which Alice has removed Mallory. Her node then shows it as it was before.
   private Hash groupWithHiddenRemoval() {
     GroupClientImpl groups = alice.client().plain().groups();
     Map<Address, Role> others = Map.of(bob.address(), Role.ADMIN, mallory.address(), Role.MEMBER);
@@ -287,10 +287,10 @@ class LyingNodeAttackTest {
     assertThat(page.served().records()).extracting(Message::text).containsOnlyOnce("false");
   }
 
-  /** The node's response, and the messages of it that a user sees. */
+  /// The node's response, and the messages of it that a user sees.
   private record ReadPage(MessagePageImpl served, List<ReadMessage> messages) {}
 
-  /** Alice reads a chat, to which her node adds a message that Mallory has just signed. */
+  /// Alice reads a chat, to which her node adds a message that Mallory has just signed.
   private ReadPage readWithMessageOfMallory(Recipient with, ChatKind kind) {
     Hash chat = with.chat(alice.address());
     long ts = clock.millis();

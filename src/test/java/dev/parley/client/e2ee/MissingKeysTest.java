@@ -42,9 +42,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Missing keys come without anybody doing more than reading. Each step is a new run of the program.
- */
+/// Missing keys come without anybody doing more than reading. Each step is a new run of the
+/// program.
 @Tag("slow")
 class MissingKeysTest {
 

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class OldBouncyCastleTest {
 
-  /** This version rejects it as an older one rejects X-Wing. */
+  /// This version rejects it as an older one rejects X-Wing.
   private static final short UNKNOWN_KEM = 0x7fff;
 
   @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member renames a group very often, to keep another member's device busy. */
+/// A member renames a group very often, to keep another member's device busy.
 @Tag("slow")
 class OpFloodAttackTest {
   private static final int RENAMES = 300;

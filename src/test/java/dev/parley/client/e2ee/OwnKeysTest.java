@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The keys of a user over time and on several devices. */
+/// The keys of a user over time and on several devices.
 @Tag("slow")
 class OwnKeysTest {
 
@@ -54,7 +54,7 @@ class OwnKeysTest {
     node.close();
   }
 
-  /** Another device with the same signing key. */
+  /// Another device with the same signing key.
   private TestDevice second(TestDevice first) {
     return TestDevice.of(node.url(), clock, first.key(), DeviceStore.inMemory());
   }
@@ -70,7 +70,7 @@ class OwnKeysTest {
     return TestDevice.of(node.url(), clock, words.key(0), store);
   }
 
-  /** Returns the second set of words. */
+  /// Returns the second set of words.
   private static Mnemonic reset(TestDevice device) {
     AtomicReference<Mnemonic> shown = new AtomicReference<>();
     await(device.client().keys().reset(shown::set));

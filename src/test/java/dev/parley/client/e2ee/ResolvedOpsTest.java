@@ -88,7 +88,7 @@ class ResolvedOpsTest {
     assertEqualsFullResolver(before.tryUpdate(List.copyOf(ops)).orElseThrow());
   }
 
-  /** Mostly ordinary ops. Some are concurrent or unauthorized, and a key may have several roles. */
+  /// Mostly ordinary ops. Some are concurrent or unauthorized, and a key may have several roles.
   private void appendRandom() {
     GroupState state = GroupState.of(ops);
     List<MemberOp> adds =

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Sealed messages open as they were, and for nobody once anything differs. */
+/// Sealed messages open as they were, and for nobody once anything differs.
 class SealedControlTest {
 
   private final Hash chat = Hash.of(new byte[Hash.LENGTH]);

@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The secret for encrypted messages in a key file, as the terminal and the web client write it. */
+/// The secret for encrypted messages in a key file, as the terminal and the web client write it.
 class SecretCopyTest {
 
   private final SigningKey key = SigningKey.random();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two nodes lose each other, and their users go on changing one group. */
+/// Two nodes lose each other, and their users go on changing one group.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class SplitNetworkIT {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** A clock that runs like the system's, and can jump ahead. */
+/// A clock that runs like the system's, and can jump ahead.
 public final class TestClock implements InstantSource {
 
   private volatile Duration ahead = Duration.ZERO;

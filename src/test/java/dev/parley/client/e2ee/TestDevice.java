@@ -38,24 +38,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** A device of a user that waits for each answer. */
+/// A device of a user that waits for each answer.
 record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
 
-  /** The first device of a new user. */
+  /// The first device of a new user.
   static TestDevice create(URI node, InstantSource clock) {
     DeviceStore store = DeviceStore.inMemory();
     OwnKeys.create(store, new SecureRandom());
     return of(node, clock, SigningKey.random(), store);
   }
 
-  /** The same with a published key. */
+  /// The same with a published key.
   static TestDevice published(URI node, InstantSource clock) {
     TestDevice device = create(node, clock);
     device.check();
     return device;
   }
 
-  /** Another run of the program on this device. */
+  /// Another run of the program on this device.
   TestDevice restarted(URI node, InstantSource clock) {
     return of(node, clock, key, store);
   }
@@ -75,26 +75,26 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
     await(LinkClient.of(client.plain()).join(link));
   }
 
-  /** Reads a group as a command does, which asks and answers before it ends. */
+  /// Reads a group as a command does, which asks and answers before it ends.
   List<String> visits(Hash group) {
     List<String> texts = texts(group);
     await(client.flushKeyExchange());
     return texts;
   }
 
-  /** Accepts a group. */
+  /// Accepts a group.
   TestDevice accepts(Hash group) {
     await(client.plain().markRead(new Recipient.Group(group), Hlc.of(client.plain().nowMs(), 0)));
     return this;
   }
 
-  /** The group as this user sees it now. */
+  /// The group as this user sees it now.
   Audience audience(Hash group) {
     List<MemberOp> ops = await(groups().ops(group));
     return Audience.ofGroup(group, ops, GroupState.of(ops), Roster.NONE);
   }
 
-  /** Grants keys without any check. */
+  /// Grants keys without any check.
   void grants(Hash group, List<Hash> seen, List<ChatKey> keys, TestDevice... readers) {
     Map<Address, Bytes> publicKeys = new HashMap<>();
     Stream.of(readers)
@@ -104,7 +104,7 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
     post(group, new KeyGrant(seen, keys).seal(group, address(), publicKeys).orElseThrow());
   }
 
-  /** The ids of the keys that the messages of a group name, newest first. */
+  /// The ids of the keys that the messages of a group name, newest first.
   List<Hash> keyIds(Hash group) {
     return records(group, null).stream()
         .flatMap(record -> SealedControl.of(record).stream())
@@ -143,12 +143,12 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
     return client.plain().groups();
   }
 
-  /** Posts anything as it is. */
+  /// Posts anything as it is.
   void post(Hash group, Draft draft) {
     await(client.plain().send(new Recipient.Group(group), draft, WriteConcern.ACCEPTED));
   }
 
-  /** The records of a group, newest first: those addressed to a user, or with null all others. */
+  /// The records of a group, newest first: those addressed to a user, or with null all others.
   List<Message> records(Hash group, Address addressee) {
     List<Message> all = new ArrayList<>();
     for (MessageFilter filter = MessageFilter.latest(500).addressedTo(addressee);
@@ -160,10 +160,8 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
     return all;
   }
 
-  /**
-   * The texts of a group that this user can open with every record, and every key that ever reached
-   * the user.
-   */
+  /// The texts of a group that this user can open with every record, and every key that ever
+  /// reached the user.
   List<String> canOpen(Hash group, TestDevice member) {
     List<ChatKey> keys = new ArrayList<>();
     new Keyrings(store).get(group).keys.values().forEach(stored -> keys.add(stored.key));
@@ -189,18 +187,18 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
     return send(new Recipient.Group(group), text);
   }
 
-  /** Gets the event of the last change to a group. */
+  /// Gets the event of the last change to a group.
   void seesChange(Hash group) {
     List<MemberOp> ops = await(client.plain().groups().ops(group));
     await(client.note(new GroupChangeImpl("", ops.getLast(), Role.MEMBER)));
   }
 
-  /** All messages of a chat, the oldest first. */
+  /// All messages of a chat, the oldest first.
   List<ReadMessage> read(Recipient with) {
     return Decrypted.latest(client, with, 500).reversed();
   }
 
-  /** What the messages say, or in brackets why they cannot be opened. */
+  /// What the messages say, or in brackets why they cannot be opened.
   List<String> texts(Recipient with) {
     return read(with).stream()
         .filter(read -> !read.isSilent())
@@ -215,7 +213,7 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
     return texts(new Recipient.Group(group));
   }
 
-  /** The list of conversations of a program that has just started with these keys. */
+  /// The list of conversations of a program that has just started with these keys.
   public List<Conversation> inbox() {
     ChatClientImpl chat = ChatClientImpl.of(client.plain(), TestStorage.withKeys(store));
     return await(chat.conversations(InboxFilter.ALL, 10, null)).page().conversations();

@@ -6,12 +6,12 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import java.util.function.UnaryOperator;
 
-/** Encrypts many messages quickly, without a node. */
+/// Encrypts many messages quickly, without a node.
 public final class TestSealer {
 
   private TestSealer() {}
 
-  /** The device must have written to the peer before. */
+  /// The device must have written to the peer before.
   public static UnaryOperator<Draft> toPeer(Address self, DeviceStore store, Address peer) {
     Hash chat = Ids.dmChat(self, peer);
     ChatKey key = new Keyrings(store).get(chat).keys.values().iterator().next().key;

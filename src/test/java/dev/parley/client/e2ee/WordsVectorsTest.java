@@ -13,7 +13,7 @@ import java.util.StringJoiner;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The examples of recovery words that the web client is tested with too. */
+/// The examples of recovery words that the web client is tested with too.
 class WordsVectorsTest {
 
   private static Iterable<JsonNode> elements(String name) throws IOException {

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The events of a client, whatever happens to nodes and connections. */
+/// The events of a client, whatever happens to nodes and connections.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class EventStreamTest {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A node that lies on the event stream deceives nobody and fills nothing. */
+/// A node that lies on the event stream deceives nobody and fills nothing.
 @ExtendWith(VertxExtension.class)
 class LyingEventsAttackTest {
 

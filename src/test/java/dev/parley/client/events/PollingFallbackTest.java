@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The events of a client behind a proxy that buffers responses. */
+/// The events of a client behind a proxy that buffers responses.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class PollingFallbackTest {
@@ -44,7 +44,7 @@ class PollingFallbackTest {
     return ClientOptions.of(List.of(node.url()), alice);
   }
 
-  /** Starts a client, and returns its stream, of which nothing has been sent. */
+  /// Starts a client, and returns its stream, of which nothing has been sent.
   private Stream listen(ClientOptions options) throws InterruptedException {
     events = new ReceivedEvents(ParleyClientImpl.create(vertx, options).events());
     return accept(null, null);

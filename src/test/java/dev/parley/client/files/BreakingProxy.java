@@ -13,9 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * A TCP proxy that counts the bytes of both directions, and cuts all connections at some counts.
- */
+/// A TCP proxy that counts the bytes of both directions, and cuts all connections at some counts.
 public final class BreakingProxy implements AutoCloseable {
 
   private final Vertx vertx = Vertx.vertx();
@@ -26,7 +24,7 @@ public final class BreakingProxy implements AutoCloseable {
   private final NetServer server;
   private volatile URI node;
 
-  /** It refuses connections until the task of a break has ended. */
+  /// It refuses connections until the task of a break has ended.
   private volatile boolean isDown;
 
   public BreakingProxy(URI node) {
@@ -38,17 +36,17 @@ public final class BreakingProxy implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.actualPort());
   }
 
-  /** Leads new connections to another address. */
+  /// Leads new connections to another address.
   public void leadTo(URI other) {
     node = other;
   }
 
-  /** The bytes that have passed since the last call. */
+  /// The bytes that have passed since the last call.
   public long takeBytes() {
     return bytes.getAndSet(0);
   }
 
-  /** Cuts all connections when this many bytes have passed, and then runs a task that may block. */
+  /// Cuts all connections when this many bytes have passed, and then runs a task that may block.
   public void breakAt(long count, Runnable then) {
     breaks.put(count, then);
   }

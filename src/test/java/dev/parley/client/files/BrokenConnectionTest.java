@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Run it with {@code -Dparley.file.mb=100} for a large file. */
+/// Run it with `-Dparley.file.mb=100` for a large file.
 @Tag("slow")
 class BrokenConnectionTest {
 
@@ -26,7 +26,7 @@ class BrokenConnectionTest {
   private static final long SIZE = MEGABYTES * 1_000_000L;
   private static final int BREAKS = 3;
 
-  /** The pieces with one percent for HTTP, and what is in flight at each break. */
+  /// The pieces with one percent for HTTP, and what is in flight at each break.
   private static final long MOST =
       Pieces.sizeFor(SIZE) * 101 / 100
           + (long) BREAKS * Pipeline.MAX_IN_FLIGHT * Pieces.PIECE_BYTES;

@@ -63,7 +63,7 @@ class FileClientTest {
 
   private static final int SLICE = Slices.BYTES;
 
-  /** More pieces than are in flight. */
+  /// More pieces than are in flight.
   private static final byte[] LONG = content(6 * SLICE + 5);
 
   @TempDir static Path data;
@@ -99,7 +99,7 @@ class FileClientTest {
     proxy.requests().clear();
   }
 
-  /** The indexes of the pieces that were sent or fetched since the last call. */
+  /// The indexes of the pieces that were sent or fetched since the last call.
   private static List<Integer> pieces() {
     List<Integer> indexes =
         proxy.requests().stream()
@@ -110,7 +110,7 @@ class FileClientTest {
     return indexes;
   }
 
-  /** Runs an action when the record is written, before the first piece is sent. */
+  /// Runs an action when the record is written, before the first piece is sent.
   private static FileUpload whenBegun(FileUpload upload, Consumer<Hash> action) {
     AtomicBoolean isDone = new AtomicBoolean();
     return upload.onProgress(now -> {
@@ -120,7 +120,7 @@ class FileClientTest {
     });
   }
 
-  /** Sends a file to Ben, but only its first five pieces. */
+  /// Sends a file to Ben, but only its first five pieces.
   private Hash interrupt(FileUpload upload) {
     whenBegun(upload.retryFor(Duration.ZERO), id -> proxy.fail(ada.path(id) + "/pieces/5"));
     assertThat(failure(ada.send(ben.dialog(), upload))).isInstanceOf(ApiException.class);

@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 
-/** A running program of a user who sends and fetches files. */
+/// A running program of a user who sends and fetches files.
 record FileUser(SigningKey key, ChatStorageImpl storage, ChatClientImpl chat) {
 
-  /** A new user with a published key and a blocking client. */
+  /// A new user with a published key and a blocking client.
   static FileUser create(URI node) {
     ChatStorageImpl storage = ChatStorageImpl.inMemory();
     OwnKeys.create(storage.keys(), new SecureRandom());
@@ -35,7 +35,7 @@ record FileUser(SigningKey key, ChatStorageImpl storage, ChatClientImpl chat) {
     return user;
   }
 
-  /** Another program of this user, on the same device. */
+  /// Another program of this user, on the same device.
   FileUser at(URI... nodes) {
     return at(ParleyClientImpl::blocking, nodes);
   }
@@ -58,7 +58,7 @@ record FileUser(SigningKey key, ChatStorageImpl storage, ChatClientImpl chat) {
         to, Outgoing.of("").withFiles(List.of(files)).withConcern(WriteConcern.COMMITTED));
   }
 
-  /** The newest first. */
+  /// The newest first.
   List<ChatMessage> read(Recipient with) {
     return await(chat.messages(with, MessageFilter.latest(50))).page().messages();
   }
@@ -67,7 +67,7 @@ record FileUser(SigningKey key, ChatStorageImpl storage, ChatClientImpl chat) {
     return read(with).getFirst().downloads().getFirst();
   }
 
-  /** Whether the node serves a file of this user. */
+  /// Whether the node serves a file of this user.
   boolean isLive(Hash id) {
     return await(
         chat.encrypted()

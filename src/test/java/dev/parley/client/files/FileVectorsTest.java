@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The published examples of files, byte by byte. */
+/// The published examples of files, byte by byte.
 class FileVectorsTest {
 
   private static final JsonNode VECTORS = read();

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes, readers and authors who lie about a file. Ben gets the right bytes, or none. */
+/// Nodes, readers and authors who lie about a file. Ben gets the right bytes, or none.
 @Tag("slow")
 class HostileFileAttackTest {
 
@@ -82,7 +82,7 @@ class HostileFileAttackTest {
     return FileDownload.of(ada.dialog(), ada.key().address(), file);
   }
 
-  /** Ada sends another item for her pieces. */
+  /// Ada sends another item for her pieces.
   private static FileDownload claim(Bytes key, long size, int side, String name) {
     Attachment lie = new AttachmentImpl(key, file.id(), size, side, side, 0, Bytes.EMPTY, name);
     Content text = Content.Text.of("").withFiles(List.of(lie));
@@ -140,7 +140,7 @@ class HostileFileAttackTest {
     assertThat(reason(ben.send(ada.dialog(), upload))).isEqualTo(Reason.INCOMPLETE);
   }
 
-  /** Fewer pieces, a shorter last one, the same one with bytes cut off, longer, and more pieces. */
+  /// Fewer pieces, a shorter last one, the same one with bytes cut off, longer, and more pieces.
   @ParameterizedTest
   @ValueSource(ints = {-REST, -2_000, -100, 2_000, 2_000_000_000})
   void an_item_that_lies_about_the_size_gives_no_file(int difference) {

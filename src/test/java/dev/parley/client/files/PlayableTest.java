@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An upload describes a video or a sound by its bytes, whatever its name says. */
+/// An upload describes a video or a sound by its bytes, whatever its name says.
 class PlayableTest {
 
   private static final Playable DOCUMENT = new Playable(0, 0, 0);

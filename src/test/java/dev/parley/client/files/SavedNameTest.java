@@ -50,7 +50,7 @@ class SavedNameTest {
     assertThat(directory).isNotEmptyDirectory();
   }
 
-  /** A JVM reads its locale when it starts. */
+  /// A JVM reads its locale when it starts.
   static final class Creator {
 
     public static void main(String[] arguments) throws IOException {

@@ -20,10 +20,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/**
- * Follows a client's events as a long-running program would: after each connection, and when its
- * chats change, it fetches their messages and lists them again. Thread-safe.
- */
+/// Follows a client's events as a long-running program would: after each connection, and when its
+/// chats change, it fetches their messages and lists them again. Thread-safe.
 final class ChatWatcher {
 
   private static final int MAX_CHATS = 500;
@@ -39,7 +37,7 @@ final class ChatWatcher {
   private boolean isFetching;
   private boolean isOutdated;
 
-  /** Counts the listings, so that a slow one does not replace a later one. */
+  /// Counts the listings, so that a slow one does not replace a later one.
   private final AtomicInteger listings = new AtomicInteger();
 
   private int shownListing;
@@ -54,9 +52,7 @@ final class ChatWatcher {
     this.failureListener = failureListener;
   }
 
-  /**
-   * @param eventListener gets each event too
-   */
+  /// @param eventListener gets each event too
   void start(Consumer<ChatEvent> eventListener) {
     client
         .events()
@@ -97,7 +93,7 @@ final class ChatWatcher {
     return chats.stream().anyMatch(one -> one.recipient().equals(chat));
   }
 
-  /** Returns a chat of the latest listing. */
+  /// Returns a chat of the latest listing.
   synchronized Optional<Recipient> find(Hash chat) {
     return chats.stream()
         .filter(one -> one.chat().equals(chat))
@@ -126,7 +122,7 @@ final class ChatWatcher {
     await(client.fetchAll());
   }
 
-  /** On a thread of the client, a direct call would block while it holds the lock. */
+  /// On a thread of the client, a direct call would block while it holds the lock.
   private Future<ReadResult<ConversationPage>> listInBackground() {
     return plain.procedures().spawn(() -> await(list()));
   }
@@ -141,7 +137,7 @@ final class ChatWatcher {
     publish();
   }
 
-  /** Stops the retries, since the client is closed. */
+  /// Stops the retries, since the client is closed.
   synchronized void stop() {
     connection = "offline";
   }

@@ -21,12 +21,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Converts the library's results to the web client's model, so that one oracle checks both. */
+/// Converts the library's results to the web client's model, so that one oracle checks both.
 final class PageJson {
 
   private PageJson() {}
 
-  /** The list has only the groups in which the user is. */
+  /// The list has only the groups in which the user is.
   static JsonObject row(Conversation chat) {
     JsonObject row =
         JsonObject.of(
@@ -54,10 +54,8 @@ final class PageJson {
         isText ? text(last.text()) : JsonObject.of("type", other));
   }
 
-  /**
-   * @param group null for a dialog
-   * @param stored oldest first
-   */
+  /// @param group null for a dialog
+  /// @param stored oldest first
   static JsonObject chat(
       Address self, GroupDetails group, List<ChatMessage> stored, List<Outbox.Entry> queued) {
     JsonArray messages = new JsonArray();
@@ -175,7 +173,7 @@ final class PageJson {
     return JsonObject.of("type", "text", "text", words);
   }
 
-  /** The outbox reports a rejected text once, whereas the web client keeps it in the chat. */
+  /// The outbox reports a rejected text once, whereas the web client keeps it in the chat.
   static JsonObject rejected(Address self, Outbox.Entry entry, Throwable cause) {
     JsonObject delivery =
         JsonObject.of("state", "failed", "problem", JsonObject.of("code", cause.toString()));

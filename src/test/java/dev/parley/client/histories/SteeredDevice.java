@@ -60,18 +60,16 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/**
- * One run of a Java client in a random history, until it is killed. It drives the public {@link
- * ChatClient} and {@link Outbox}, as a bot or an embedding program does. {@code
- * src/test/web/support/histories/java-client.ts} is the other side.
- */
+/// One run of a Java client in a random history, until it is killed. It drives the public
+/// [ChatClient] and [Outbox], as a bot or an embedding program does.
+/// `src/test/web/support/histories/java-client.ts` is the other side.
 final class SteeredDevice implements Outbox.Listener {
 
   private static final int PAGE_SIZE = 500;
   private static final int JOIN_ATTEMPTS = 5;
   private static final LinkOptions LINK = new LinkOptions(1_000, Duration.ofDays(30));
 
-  /** These pass in real time, and no request of a history hangs. */
+  /// These pass in real time, and no request of a history hangs.
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private final SteeredDevices all;
@@ -81,7 +79,7 @@ final class SteeredDevice implements Outbox.Listener {
   private final String proxy;
   private final boolean hasGateway;
 
-  /** The dialogs that the user has started, which are not listed until they have a message. */
+  /// The dialogs that the user has started, which are not listed until they have a message.
   private final Map<Hash, Recipient> dialogs = new ConcurrentHashMap<>();
 
   private final Map<Hash, ChatMessage> shown = new ConcurrentHashMap<>();
@@ -93,7 +91,7 @@ final class SteeredDevice implements Outbox.Listener {
   private volatile Outbox outbox;
   private volatile ChatWatcher watcher;
 
-  /** Null unless the device also runs the bot gateway. */
+  /// Null unless the device also runs the bot gateway.
   private volatile EmbeddedGateway gateway;
 
   private volatile long clockErrorMs;
@@ -114,7 +112,7 @@ final class SteeredDevice implements Outbox.Listener {
     }
   }
 
-  /** It stands for the key file, which would take long to decrypt. */
+  /// It stands for the key file, which would take long to decrypt.
   private Path wordsFile() {
     return folder.resolve("words");
   }
@@ -155,7 +153,7 @@ final class SteeredDevice implements Outbox.Listener {
     http.client().close();
   }
 
-  /** Nothing that the client does from now on reaches the disk or a node. */
+  /// Nothing that the client does from now on reaches the disk or a node.
   void kill() throws SQLException {
     isDead = true;
     if (storage != null) {
@@ -189,7 +187,7 @@ final class SteeredDevice implements Outbox.Listener {
     return Future.succeededFuture();
   }
 
-  /** It runs as a procedure of the client. */
+  /// It runs as a procedure of the client.
   private Object act(String name, JsonObject command) throws IOException, InterruptedException {
     Hash chat = command.containsKey("chat") ? Hash.parse(command.getString("chat")) : null;
     Address person =
@@ -286,7 +284,7 @@ final class SteeredDevice implements Outbox.Listener {
     relist();
   }
 
-  /** As {@code parley chat join}, which its user repeats if an answer is lost. */
+  /// As `parley chat join`, which its user repeats if an answer is lost.
   private void joinAsNewcomer(JoinLink link, String name) {
     for (int attempt = 1; ; attempt++) {
       try {
@@ -340,7 +338,7 @@ final class SteeredDevice implements Outbox.Listener {
     return watcher.find(chat).or(() -> Optional.ofNullable(dialogs.get(chat)));
   }
 
-  /** Returns all messages of a chat, oldest first; none if the device has none and is offline. */
+  /// Returns all messages of a chat, oldest first; none if the device has none and is offline.
   private List<ChatMessage> messages(Recipient chat) {
     List<ChatMessage> messages = new ArrayList<>();
     String cursor = null;
@@ -460,12 +458,12 @@ final class SteeredDevice implements Outbox.Listener {
             : failure);
   }
 
-  /** The chat or the message is gone. */
+  /// The chat or the message is gone.
   private static final class NotOffered extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
 
-  /** Whether a fault of the history can explain a failure. */
+  /// Whether a fault of the history can explain a failure.
   static boolean isExpected(Throwable failure) {
     if (failure instanceof RefusedException refused) {
       return refused.reason() == RefusedException.Reason.CONFLICT;

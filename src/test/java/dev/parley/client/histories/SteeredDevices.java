@@ -21,14 +21,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/**
- * Runs the Java clients of one random history, with a clock that skips ahead. Each line of the
- * input is a question in JSON. Each line of the output answers one, or has news of a client. {@code
- * src/test/web/support/histories/jvm.ts} is the other side.
- */
+/// Runs the Java clients of one random history, with a clock that skips ahead. Each line of the
+/// input is a question in JSON. Each line of the output answers one, or has news of a client.
+/// `src/test/web/support/histories/jvm.ts` is the other side.
 public final class SteeredDevices {
 
-  /** All clients share one event loop. So a task on it sees whether they have work. */
+  /// All clients share one event loop. So a task on it sees whether they have work.
   final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
 
   final ContextInternal loop = (ContextInternal) vertx.getOrCreateContext();
@@ -45,7 +43,7 @@ public final class SteeredDevices {
     this.output = output;
   }
 
-  /** Ends with its input. */
+  /// Ends with its input.
   public static void run(long aheadMs, BufferedReader input, PrintStream output)
       throws IOException, SQLException {
     SteeredDevices all = new SteeredDevices(aheadMs, output);
@@ -105,7 +103,7 @@ public final class SteeredDevices {
     return text.toString();
   }
 
-  /** It looks twice. In between, the event loop reads the events that have reached its sockets. */
+  /// It looks twice. In between, the event loop reads the events that have reached its sockets.
   Future<Boolean> isAtRest(BooleanSupplier isIdle) {
     BooleanSupplier look =
         () ->
@@ -126,7 +124,7 @@ public final class SteeredDevices {
     return System.currentTimeMillis() + aheadMs;
   }
 
-  /** Completes when so much time has passed or was skipped. */
+  /// Completes when so much time has passed or was skipped.
   Future<Void> pause(long ms) {
     Pause pause = new Pause(nowMs() + ms, ((ContextInternal) vertx.getOrCreateContext()).promise());
     pauses.add(pause);

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A client with retries stores each message once. */
+/// A client with retries stores each message once.
 @ExtendWith(VertxExtension.class)
 class RetriesTest {
 

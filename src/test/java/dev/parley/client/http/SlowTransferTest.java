@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A piece of a file may take longer than a request, as long as its bytes keep coming. */
+/// A piece of a file may take longer than a request, as long as its bytes keep coming.
 @Tag("slow")
 class SlowTransferTest {
 
@@ -46,7 +46,7 @@ class SlowTransferTest {
     return isBlocking ? new BlockingHttp(options, nodes) : new VertxHttp(vertx, options, nodes);
   }
 
-  /** Writes a byte every tenth of the request timeout. */
+  /// Writes a byte every tenth of the request timeout.
   private void trickle(HttpServerResponse response, int bytes) {
     if (bytes == 0) {
       response.end();

@@ -34,7 +34,7 @@ class PictureMetadataTest {
     return out.toByteArray();
   }
 
-  /** Puts something between the beginning and the rest. */
+  /// Puts something between the beginning and the rest.
   private static byte[] insert(byte[] file, int at, byte[]... added) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     out.write(file, 0, at);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node makes up an op id, so that an op which names it would never take effect. */
+/// A node makes up an op id, so that an op which names it would never take effect.
 class ForgedOpIdAttackTest {
 
   private static final JsonArray FORGED = JsonArray.of("f".repeat(64));

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Dead links and departed admins sign ops that only a hostile node would accept. */
+/// Dead links and departed admins sign ops that only a hostile node would accept.
 @Tag("slow")
 class HousekeepingAttackTest {
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member stores junk in groups, whose ops never expire and are not taken with their author. */
+/// A member stores junk in groups, whose ops never expire and are not taken with their author.
 @Tag("slow")
 class JunkGroupsAttackTest {
 

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Listed groups, links with approval and lost joins, in the Java client. */
+/// Listed groups, links with approval and lost joins, in the Java client.
 @Tag("slow")
 class ListedGroupsClientTest {
 
@@ -103,14 +103,14 @@ class ListedGroupsClientTest {
     return await(reader.group(group)).members();
   }
 
-  /** Stores a record as if another node had sent it. */
+  /// Stores a record as if another node had sent it.
   private void replicate(SignedRecord record) {
     club.network.ask(
         Addresses.of(club.network.first().peerId()).writer(),
         new Submission(List.of(record), Submission.Source.REPLICA, false));
   }
 
-  /** A dishonest node signs a join by the open link. */
+  /// A dishonest node signs a join by the open link.
   private void smuggle(Address user, Hash group) {
     Hash link = await(ben.encrypted().readGroup(group)).limited().keySet().iterator().next();
     long nowMs = club.clock.millis();
@@ -328,7 +328,7 @@ class ListedGroupsClientTest {
     assertThat(members(ada, crew)).containsOnlyKeys(ada.address());
   }
 
-  /** Copies a data directory while the node is stopped. */
+  /// Copies a data directory while the node is stopped.
   private void restart(int port, String from, String to) throws IOException {
     club.network.stop("first");
     Path source = club.network.data(from);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node learns a link's address, adds it to a group of its own, and leads the newcomer there. */
+/// A node learns a link's address, adds it to a group of its own, and leads the newcomer there.
 class MisleadingLinkAttackTest {
 
   private ClientTestNode node;

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** A private network with one node, and users who chat in it. All have one clock. */
+/// A private network with one node, and users who chat in it. All have one clock.
 public final class PrivateNetworkUsers implements AutoCloseable {
 
   public final TestClock clock = new TestClock();
@@ -52,7 +52,7 @@ public final class PrivateNetworkUsers implements AutoCloseable {
     return ClientOptions.of(TestNetwork.url(network.first()), key).withClock(clock);
   }
 
-  /** A client at any node of the network. */
+  /// A client at any node of the network.
   public ParleyClientImpl at(Parley node, SigningKey key) {
     return ParleyClientImpl.create(
         vertx, ClientOptions.of(TestNetwork.url(node), key).withClock(clock));
@@ -62,12 +62,12 @@ public final class PrivateNetworkUsers implements AutoCloseable {
     return connections;
   }
 
-  /** A user who is not in the network. */
+  /// A user who is not in the network.
   public ChatClientImpl stranger() {
     return chat(SigningKey.random());
   }
 
-  /** A user of the network, with a name and a published key. */
+  /// A user of the network, with a name and a published key.
   public ChatClientImpl person(String name, Role role) {
     ChatClientImpl chat = chat(network.addPerson(role));
     await(chat.encrypted().keys().check());
@@ -79,7 +79,7 @@ public final class PrivateNetworkUsers implements AutoCloseable {
     return chat(key, storage());
   }
 
-  /** The storage of a new device, with first keys for encrypted messages. */
+  /// The storage of a new device, with first keys for encrypted messages.
   public static ChatStorageImpl storage() {
     ChatStorageImpl storage = ChatStorageImpl.inMemory();
     OwnKeys.create(storage.keys(), new SecureRandom());
@@ -90,7 +90,7 @@ public final class PrivateNetworkUsers implements AutoCloseable {
     return ChatClientImpl.create(vertx, options(key), storage);
   }
 
-  /** New people who join by a link. */
+  /// New people who join by a link.
   public List<Address> join(JoinLink link, int count) {
     return Stream.generate(SigningKey::random)
         .limit(count)
@@ -113,10 +113,8 @@ public final class PrivateNetworkUsers implements AutoCloseable {
     await(vertx.close());
   }
 
-  /**
-   * Signs the ops with which the web client moves an account to a new key. The root key makes a
-   * member's link.
-   */
+  /// Signs the ops with which the web client moves an account to a new key. The root key makes a
+  /// member's link.
   public void succeed(ChatClientImpl old, SigningKey next) {
     boolean isAdmin = await(old.network().get()).isAdmin();
     lockOut(old, next);
@@ -125,7 +123,7 @@ public final class PrivateNetworkUsers implements AutoCloseable {
     }
   }
 
-  /** Retires a key as the web client does. Only an admin's next key is in the network then. */
+  /// Retires a key as the web client does. Only an admin's next key is in the network then.
   public void lockOut(ChatClientImpl old, SigningKey next) {
     for (Conversation group : await(new OwnGroups(old.encrypted().plain()).all())) {
       GroupState state = GroupState.of(await(old.groups().ops(group.chat())));
@@ -145,7 +143,7 @@ public final class PrivateNetworkUsers implements AutoCloseable {
     await(roster.send(network.id(), Change.remove(old.address(), Role.MEMBER).withTerms(consent)));
   }
 
-  /** Lets a key join by an admin's link that replaces another key, which is not removed. */
+  /// Lets a key join by an admin's link that replaces another key, which is not removed.
   public void replace(ParleyClientImpl admin, Address old, SigningKey next) {
     ListReader lists = new ListReader(admin);
     Terms terms = Terms.NONE.with(Term.REPLACES, old);
@@ -159,7 +157,7 @@ public final class PrivateNetworkUsers implements AutoCloseable {
     await(LinkClient.of(connections.signedBy(next)).joinAsSuccessor(made.link()));
   }
 
-  /** Returns a new key that has joined by a replacement link. */
+  /// Returns a new key that has joined by a replacement link.
   public Address joinAsSuccessor(JoinLink link) {
     SigningKey key = SigningKey.random();
     await(LinkClient.of(connections.signedBy(key)).joinAsSuccessor(link));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an admin with a correct clock can do to links while the node's clock is fast. */
+/// What an admin with a correct clock can do to links while the node's clock is fast.
 @Tag("slow")
 class WrongClockLinksTest {
 

@@ -12,7 +12,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The client's blocking operations refuse to run on an event loop. */
+/// The client's blocking operations refuse to run on an event loop.
 class BlockingOnEventLoopTest {
 
   private final Vertx vertx = Vertx.vertx();

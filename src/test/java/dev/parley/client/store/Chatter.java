@@ -15,7 +15,7 @@ import dev.parley.protocol.records.Signed;
 import java.util.Arrays;
 import java.util.List;
 
-/** A user who receives messages. Their signatures are zeros: a history does not look at them. */
+/// A user who receives messages. Their signatures are zeros: a history does not look at them.
 record Chatter(SigningKey key) {
 
   static final long NOW = 1_800_000_000_000L;
@@ -33,7 +33,7 @@ record Chatter(SigningKey key) {
     return new Recipient.Peer(address());
   }
 
-  /** Stores a message from somebody, with a time in Unix milliseconds. */
+  /// Stores a message from somebody, with a time in Unix milliseconds.
   StoredMessage gets(ChatStorageImpl storage, Chatter author, Draft draft, long ms) {
     StoredMessage message = from(author, draft, ms);
     add(storage, author, message);
@@ -52,7 +52,7 @@ record Chatter(SigningKey key) {
     storage.history().add(List.of(messages), facts, NOW);
   }
 
-  /** The texts of a dialog after their changes, the oldest first. */
+  /// The texts of a dialog after their changes, the oldest first.
   List<String> reads(ChatStorageImpl storage, Chatter peer) {
     ChatFacts facts = ChatFacts.of(address(), peer.recipient(), null, _ -> false);
     return storage

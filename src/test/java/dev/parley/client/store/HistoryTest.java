@@ -50,7 +50,7 @@ class HistoryTest {
     }
   }
 
-  /** Adds a text that may be repeated, edited and deleted. Returns what is shown of it. */
+  /// Adds a text that may be repeated, edited and deleted. Returns what is shown of it.
   private String writeRandomly(List<StoredMessage> all, int number, Random random) {
     long ms = NOW - 1_000 + 10 * number;
     boolean isDeleted = random.nextInt(3) == 0;

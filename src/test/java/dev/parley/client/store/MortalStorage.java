@@ -18,10 +18,9 @@ import java.util.stream.Collectors;
 import org.sqlite.SQLiteCommitListener;
 import org.sqlite.SQLiteConnection;
 
-/**
- * The storage of a program that can be killed, although its threads go on for a moment. The program
- * works on a file of its own. At its death, the next program gets a copy of what was committed.
- */
+/// The storage of a program that can be killed, although its threads go on for a moment. The
+/// program works on a file of its own. At its death, the next program gets a copy of what was
+/// committed.
 public final class MortalStorage {
 
   private final Path file;
@@ -31,9 +30,7 @@ public final class MortalStorage {
   private final AtomicInteger writesToLive = new AtomicInteger();
   private volatile boolean isDead;
 
-  /**
-   * @param onDeath runs when the program dies by {@link #killAtWrite}
-   */
+  /// @param onDeath runs when the program dies by [#killAtWrite]
   public MortalStorage(Path folder, SigningKey key, Runnable onDeath) throws IOException {
     Path keyFile = Files.createTempDirectory(folder, "program").resolve("key");
     this.file = keyFile.resolveSibling("key.db");
@@ -70,7 +67,7 @@ public final class MortalStorage {
     return storage;
   }
 
-  /** Returns the text of each stored message and the id of each signed copy, as lines of JSON. */
+  /// Returns the text of each stored message and the id of each signed copy, as lines of JSON.
   public String readableMessages() {
     DeviceDatabase database = storage.database;
     List<JsonObject> lines = new ArrayList<>();
@@ -93,12 +90,12 @@ public final class MortalStorage {
     return lines.stream().map(JsonObject::encode).collect(Collectors.joining("\n"));
   }
 
-  /** Lets the program die just before it commits so many more writes; 0 for never. */
+  /// Lets the program die just before it commits so many more writes; 0 for never.
   public void killAtWrite(int count) {
     writesToLive.set(count);
   }
 
-  /** Lets the program die between two transactions. All later ones fail. */
+  /// Lets the program die between two transactions. All later ones fail.
   public void kill() throws SQLException {
     synchronized (storage.database) {
       die();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who gets the file without the user's key learns how much was written and when, but not what. */
+/// Who gets the file without the user's key learns how much was written and when, but not what.
 class StolenDatabaseAttackTest {
   @TempDir private Path directory;
   private final Chatter ann = Chatter.create();

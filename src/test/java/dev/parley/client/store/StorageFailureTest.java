@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A kill, a full disk and a damaged file lose no key without saying so. */
+/// A kill, a full disk and a damaged file lose no key without saying so.
 @Tag("slow")
 class StorageFailureTest {
   private static final Bytes SECRET = Bytes.of(new byte[] {1, 2, 3});
@@ -99,7 +99,7 @@ class StorageFailureTest {
     assertThat(ann.reads(storage, bob)).containsExactly("first", "second");
   }
 
-  /** Another process. Each of its transactions adds a message and counts it in a document. */
+  /// Another process. Each of its transactions adds a message and counts it in a document.
   static final class Writer {
     public static void main(String[] args) {
       Chatter ann = new Chatter(SigningKey.of(HexFormat.of().parseHex(args[1])));

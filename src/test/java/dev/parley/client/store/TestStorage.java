@@ -10,16 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Makes storages for tests, and looks into them. */
+/// Makes storages for tests, and looks into them.
 public final class TestStorage {
   private TestStorage() {}
 
-  /** An empty storage in memory that shares its keys with another one. */
+  /// An empty storage in memory that shares its keys with another one.
   public static ChatStorageImpl withKeys(DeviceStore keys) {
     return withKeys(ChatStorageImpl.inMemory(), keys);
   }
 
-  /** The same database with other keys. */
+  /// The same database with other keys.
   public static ChatStorageImpl withKeys(ChatStorageImpl storage, DeviceStore keys) {
     return new ChatStorageImpl(storage.database, Long.MAX_VALUE, _ -> keys);
   }
@@ -28,7 +28,7 @@ public final class TestStorage {
     return ChatStorageImpl.beside(keyFile, key, keys -> keys);
   }
 
-  /** The decrypted content of all messages and documents but the user's keys, in lower case. */
+  /// The decrypted content of all messages and documents but the user's keys, in lower case.
   public static String dump(ChatStorageImpl storage) {
     DeviceDatabase database = storage.database;
     List<String> rows = new ArrayList<>();
@@ -43,7 +43,7 @@ public final class TestStorage {
     return String.join("\n", rows).toLowerCase(Locale.ROOT);
   }
 
-  /** Lets no row be added that needs another page, as on a full disk. */
+  /// Lets no row be added that needs another page, as on a full disk.
   public static void fillDisk(ChatStorageImpl storage) {
     storage.database.number("PRAGMA max_page_count = 1");
   }
@@ -52,12 +52,12 @@ public final class TestStorage {
     storage.database.number("PRAGMA max_page_count = 1000000");
   }
 
-  /** Makes every write of one message violate a constraint, until {@link #repair}. */
+  /// Makes every write of one message violate a constraint, until [#repair].
   public static void failToStore(ChatStorageImpl storage, Hash chat, Hash message) {
     failToInsert(storage, "messages", storage.database.cipher.tag(chat, message));
   }
 
-  /** Makes every write of a group's ops violate a constraint, until {@link #repair}. */
+  /// Makes every write of a group's ops violate a constraint, until [#repair].
   public static void failToStoreOps(ChatStorageImpl storage, Hash group) {
     long id = storage.database.cipher.tag(utf8("groups"), utf8("/" + group.toHex()));
     failToInsert(storage, "documents", id);

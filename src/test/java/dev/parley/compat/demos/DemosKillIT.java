@@ -26,9 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * No letter that was answered as queued is lost when the process dies in the middle of its work.
- */
+/// No letter that was answered as queued is lost when the process dies in the middle of its work.
 @Tag("slow")
 @Order(2)
 class DemosKillIT {
@@ -103,10 +101,8 @@ class DemosKillIT {
     return JarNode.start(data, environment);
   }
 
-  /**
-   * Sends without waiting for answers, and kills at some answer. Each round has its own sender,
-   * with a fresh quota.
-   */
+  /// Sends without waiting for answers, and kills at some answer. Each round has its own sender,
+  /// with a fresh quota.
   private void sendAndKill(JarNode node, int round, Set<String> answered) throws Exception {
     try (TestSocket socket = registered(node, keys(10 + round))) {
       Thread sending = new Thread(() -> send(socket, round));

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that serves clients of Demos. */
+/// A node that serves clients of Demos.
 class DemosServersTest {
 
   private static final String DISCOVER = "{\"type\":\"discover\",\"payload\":{}}";

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The roles and settings that Demos adds to those of a node. */
+/// The roles and settings that Demos adds to those of a node.
 class DemosSettingsTest {
 
   @TempDir private Path directory;

@@ -16,7 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** The original signaling client, from npm, in a process of Node.js. */
+/// The original signaling client, from npm, in a process of Node.js.
 public final class OriginalDemosClient implements AutoCloseable {
 
   private static final long PATIENCE_SECONDS = 30;
@@ -42,12 +42,12 @@ public final class OriginalDemosClient implements AutoCloseable {
     reader.start();
   }
 
-  /** Starts one, its packages installed first where that has not been done. */
+  /// Starts one, its packages installed first where that has not been done.
   public static OriginalDemosClient start() throws IOException {
     return start("session.mjs");
   }
 
-  /** Starts a client of the L2PS server that behaves like the original one. */
+  /// Starts a client of the L2PS server that behaves like the original one.
   public static OriginalDemosClient startL2ps() throws IOException {
     return start("l2ps.mjs");
   }
@@ -63,14 +63,14 @@ public final class OriginalDemosClient implements AutoCloseable {
     return new OriginalDemosClient(process, log);
   }
 
-  /** Gives an order and waits until it is done; what happens meanwhile is kept. */
+  /// Gives an order and waits until it is done; what happens meanwhile is kept.
   public JsonObject does(String order, JsonObject details) {
     JsonObject answer = attempts(order, details);
     assertThat(answer.getString("done")).describedAs("%s", answer).isEqualTo(order);
     return answer;
   }
 
-  /** Gives an order that may fail; says how it ended. */
+  /// Gives an order that may fail; says how it ended.
   public JsonObject attempts(String order, JsonObject details) {
     try {
       orders.write(details.copy().put("do", order).encode() + "\n");
@@ -81,14 +81,14 @@ public final class OriginalDemosClient implements AutoCloseable {
     return next("done", "failed");
   }
 
-  /** The next thing that happened to the client. */
+  /// The next thing that happened to the client.
   public JsonObject event(String name) {
     JsonObject event = next("event");
     assertThat(event.getString("event")).describedAs("%s", event).isEqualTo(name);
     return event;
   }
 
-  /** The next line with one of these members; the others stay for later. */
+  /// The next line with one of these members; the others stay for later.
   private JsonObject next(String... members) {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
     List<JsonObject> others = new ArrayList<>();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One session of the original signaling client with this server and this client, in order. */
+/// One session of the original signaling client with this server and this client, in order.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("release")
 class OriginalDemosClientIT {

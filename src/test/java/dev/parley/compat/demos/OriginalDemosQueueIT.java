@@ -17,10 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Programs that are written as the documentation of the original clients says: they listen only
- * once they are connected, and send one message right after the other.
- */
+/// Programs that are written as the documentation of the original clients says: they listen only
+/// once they are connected, and send one message right after the other.
 @Order(1)
 @Tag("release")
 class OriginalDemosQueueIT {

@@ -18,7 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A session with a p2p-chat, which is played byte by byte. */
+/// A session with a p2p-chat, which is played byte by byte.
 class DirectSessionTest {
 
   private final Meeting meeting =

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Lengths that announce what does not come, and frames that are none. */
+/// Lengths that announce what does not come, and frames that are none.
 class FalseLengthAttackTest {
 
   @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Keys with which every secret agrees on zero: everybody could read the session. */
+/// Keys with which every secret agrees on zero: everybody could read the session.
 class LowOrderKeyAttackTest {
 
   private final Meeting meeting = new Meeting(DirectOptions.DEFAULT);
@@ -22,7 +22,7 @@ class LowOrderKeyAttackTest {
     meeting.close();
   }
 
-  /** RFC 7748, section 7, and the same with what is above the field's order or ignored. */
+  /// RFC 7748, section 7, and the same with what is above the field's order or ignored.
   static Stream<byte[]> keys() {
     return Stream.of(
             "0000000000000000000000000000000000000000000000000000000000000000",

@@ -11,10 +11,10 @@ import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** A server with its sessions, and everything that happens in them. */
+/// A server with its sessions, and everything that happens in them.
 final class Meeting implements AutoCloseable {
 
-  /** One side of a session. */
+  /// One side of a session.
   record Side(DirectSession session, Context context, BlockingQueue<DirectEvent> events) {
 
     static Side of(DirectSession session) {
@@ -27,7 +27,7 @@ final class Meeting implements AutoCloseable {
       return Wait.next(events);
     }
 
-    /** The next event of a kind, past others. */
+    /// The next event of a kind, past others.
     <T extends DirectEvent> T next(Class<T> kind) throws InterruptedException {
       DirectEvent event = next();
       while (!kind.isInstance(event)) {
@@ -40,7 +40,7 @@ final class Meeting implements AutoCloseable {
       assertThat(next()).isEqualTo(new DirectEvent.Line(line));
     }
 
-    /** A first line, which shows that it is a Parley's. */
+    /// A first line, which shows that it is a Parley's.
     void hearsFirst(String line) throws InterruptedException {
       assertThat(next()).isEqualTo(new DirectEvent.ParleyFound());
       hears(line);
@@ -70,7 +70,7 @@ final class Meeting implements AutoCloseable {
     return Wait.next(sides);
   }
 
-  /** A Parley that connects. */
+  /// A Parley that connects.
   Side connect(DirectOptions options) {
     return Side.of(await(DirectClient.connect(vertx, "127.0.0.1", server.port(), options)));
   }

@@ -120,7 +120,7 @@ class NaclBoxTest {
         .isEqualTo(documented("safety code"));
   }
 
-  /** The worked example of the page for implementers. */
+  /// The worked example of the page for implementers.
   private static String documented(String what) {
     try {
       String page = Files.readString(Path.of("src/main/resources/docs/protocol/direct.md"));

@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What two Parleys have beyond p2p-chat. */
+/// What two Parleys have beyond p2p-chat.
 class ParleySessionTest {
 
   private final SigningKey key = SigningKey.random();

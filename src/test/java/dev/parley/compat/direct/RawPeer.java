@@ -11,7 +11,7 @@ import java.net.StandardSocketOptions;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 
-/** The other end of a session, byte by byte: as p2p-chat would have it, or an attacker. */
+/// The other end of a session, byte by byte: as p2p-chat would have it, or an attacker.
 public final class RawPeer implements AutoCloseable {
 
   private static final int PATIENCE_MILLIS = 20_000;
@@ -39,19 +39,19 @@ public final class RawPeer implements AutoCloseable {
     own = NaclBox.publicKey(secret);
   }
 
-  /** Connects and says nothing yet. */
+  /// Connects and says nothing yet.
   public static RawPeer connect(int port) throws IOException {
     Socket socket = new Socket();
     socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PATIENCE_MILLIS);
     return new RawPeer(socket);
   }
 
-  /** Connects and exchanges keys. */
+  /// Connects and exchanges keys.
   public static RawPeer meet(int port) throws IOException {
     return connect(port).exchange();
   }
 
-  /** Waits for somebody who connects. */
+  /// Waits for somebody who connects.
   public static RawPeer accept(ServerSocket server) throws IOException {
     return new RawPeer(server.accept());
   }
@@ -69,7 +69,7 @@ public final class RawPeer implements AutoCloseable {
     out.write(bytes);
   }
 
-  /** A frame as p2p-chat makes it, with a random nonce. */
+  /// A frame as p2p-chat makes it, with a random nonce.
   public byte[] frame(String text) {
     return frame(text.getBytes(StandardCharsets.UTF_8));
   }
@@ -88,7 +88,7 @@ public final class RawPeer implements AutoCloseable {
     write(frame(text));
   }
 
-  /** A frame as a Parley makes it. */
+  /// A frame as a Parley makes it.
   byte[] marked(int kind, byte[] text) {
     return box.frame(marks.nonce(kind, number++), text);
   }
@@ -111,12 +111,12 @@ public final class RawPeer implements AutoCloseable {
     return readBytes(in.readUnsignedShort());
   }
 
-  /** The next text as p2p-chat would show it; every frame has one. */
+  /// The next text as p2p-chat would show it; every frame has one.
   public String hear() throws IOException {
     return new String(box.open(readPayload()), StandardCharsets.UTF_8);
   }
 
-  /** The next control that a Parley sends, past its texts. */
+  /// The next control that a Parley sends, past its texts.
   ControlMessage hearControl() throws IOException {
     while (true) {
       byte[] payload = readPayload();
@@ -126,12 +126,12 @@ public final class RawPeer implements AutoCloseable {
     }
   }
 
-  /** Whether the other side has ended the connection in order. */
+  /// Whether the other side has ended the connection in order.
   public boolean isAtEnd() throws IOException {
     return in.read() < 0;
   }
 
-  /** Ends without the rest that TCP would still send. */
+  /// Ends without the rest that TCP would still send.
   public void reset() throws IOException {
     socket.setOption(StandardSocketOptions.SO_LINGER, 0);
     socket.close();

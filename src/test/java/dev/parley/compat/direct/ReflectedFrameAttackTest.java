@@ -8,7 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Both directions have one key: what somebody says could be sent back as the other's words. */
+/// Both directions have one key: what somebody says could be sent back as the other's words.
 class ReflectedFrameAttackTest {
 
   private final Meeting meeting = new Meeting(DirectOptions.DEFAULT);

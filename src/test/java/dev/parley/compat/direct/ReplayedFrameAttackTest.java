@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Whoever sits on the line can send again what was sent before. */
+/// Whoever sits on the line can send again what was sent before.
 class ReplayedFrameAttackTest {
 
   private static final Damaged REPLAYED = new Damaged("one that was here before", 0);

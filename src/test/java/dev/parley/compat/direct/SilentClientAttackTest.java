@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clients that connect and say nothing, or too little. */
+/// Clients that connect and say nothing, or too little.
 class SilentClientAttackTest {
 
   private static final DirectOptions IMPATIENT =

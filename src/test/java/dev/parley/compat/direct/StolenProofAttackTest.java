@@ -12,7 +12,7 @@ import dev.parley.protocol.Address;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A proof that somebody else made, for another session, another end or another address. */
+/// A proof that somebody else made, for another session, another end or another address.
 class StolenProofAttackTest {
 
   private final SigningKey victim = SigningKey.random();

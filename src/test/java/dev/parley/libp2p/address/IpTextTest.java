@@ -67,7 +67,7 @@ class IpTextTest {
     assertThatThrownBy(() -> IpText.readIp6(text)).isInstanceOf(MalformedException.class);
   }
 
-  /** Java would ask DNS about some of these. */
+  /// Java would ask DNS about some of these.
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -18,7 +18,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What is remembered, how long, and how much of it. */
+/// What is remembered, how long, and how much of it.
 @OwnJvm("it measures the heap")
 @Tag("slow")
 class CachesTest {
@@ -74,7 +74,7 @@ class CachesTest {
     return cache.announced().getOrDefault(topic, List.of());
   }
 
-  /** The same again without the count of how often it was sent. */
+  /// The same again without the count of how often it was sent.
   private MessageCache fresh(MessageCache old) {
     MessageCache cache = cache(100, 100_000);
     cache.put(message(topic, 1));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** Many identities behind one address. */
+/// Many identities behind one address.
 class EclipseAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);

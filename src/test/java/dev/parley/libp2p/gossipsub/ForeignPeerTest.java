@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Peers that use their streams as rust-libp2p and go-libp2p do, and not as this host does. */
+/// Peers that use their streams as rust-libp2p and go-libp2p do, and not as this host does.
 class ForeignPeerTest {
 
   private static final String PROTOCOL = "/meshsub/1.1.0";
 
-  /** The default limit of rust-libp2p. */
+  /// The default limit of rust-libp2p.
   private static final int RUST_LIMIT = 65_536;
 
   private final SimSwarm cluster = new SimSwarm(1).start(2);
@@ -39,7 +39,7 @@ class ForeignPeerTest {
     return topic;
   }
 
-  /** Takes gossip until a message is too long; then it ends its side and reads no further. */
+  /// Takes gossip until a message is too long; then it ends its side and reads no further.
   private void listen(int maxLength) {
     foreign.handle(
         PROTOCOL,

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many peers that never read make the host queue something else for each of them. */
+/// Many peers that never read make the host queue something else for each of them.
 @Tag("slow")
 class FullOutboxesAttackTest {
 
@@ -19,7 +19,7 @@ class FullOutboxesAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);
 
-  /** A message's id is its first word. */
+  /// A message's id is its first word.
   private final RouterNode node =
       new RouterNode(
           time,

@@ -7,14 +7,14 @@ import dev.parley.libp2p.sim.VirtualTime;
 import io.netty.buffer.ByteBuf;
 import java.util.Random;
 
-/** What benchmarks need of a router's inside. */
+/// What benchmarks need of a router's inside.
 public final class GossipBench {
 
   private static final String TOPIC = "p2p-mes/commands";
 
   private GossipBench() {}
 
-  /** A peer that counts what it is sent. */
+  /// A peer that counts what it is sent.
   private static final class Counter implements PeerLink {
     private long bytes;
 
@@ -37,7 +37,7 @@ public final class GossipBench {
     }
   }
 
-  /** Writes RPCs as the router of an author does. */
+  /// Writes RPCs as the router of an author does.
   public static final class Author {
 
     private final VirtualTime time = new VirtualTime(1);
@@ -67,7 +67,7 @@ public final class GossipBench {
     }
   }
 
-  /** A router that passes messages on to some peers. */
+  /// A router that passes messages on to some peers.
   public static final class Relay {
 
     private final VirtualTime time = new VirtualTime(2);
@@ -94,7 +94,7 @@ public final class GossipBench {
       return peer;
     }
 
-    /** Takes RPCs, ten in a turn of the loop, and lets a heartbeat pass. */
+    /// Takes RPCs, ten in a turn of the loop, and lets a heartbeat pass.
     public long take(byte[][] rpcs) {
       long before = delivered;
       int inTurn = 0;

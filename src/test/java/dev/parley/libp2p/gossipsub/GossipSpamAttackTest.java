@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** IHAVEs of messages that do not exist, and IWANTs without end. */
+/// IHAVEs of messages that do not exist, and IWANTs without end.
 @OwnJvm("it measures the heap")
 @Tag("slow")
 class GossipSpamAttackTest {

@@ -24,7 +24,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** The published examples of GossipSub, byte for byte. */
+/// The published examples of GossipSub, byte for byte.
 class GossipVectorsTest {
 
   private static final HexFormat HEX = HexFormat.of();
@@ -60,7 +60,7 @@ class GossipVectorsTest {
     return new MessageId(bytes, Arrays.hashCode(bytes));
   }
 
-  /** The parts of the example, read out of it. */
+  /// The parts of the example, read out of it.
   private Parts parts(byte[] encoded) {
     byte[][] fields = new byte[7][];
     ProtoReader reader = new ProtoReader(encoded);

@@ -6,7 +6,7 @@ import dev.parley.libp2p.sim.VirtualTime;
 import dev.parley.libp2p.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
 
-/** GRAFTs during the backoff, again and again. */
+/// GRAFTs during the backoff, again and again.
 class GraftFloodAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);

@@ -12,7 +12,7 @@ import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whole hosts with real streams, in virtual time. */
+/// Whole hosts with real streams, in virtual time.
 @Tag("slow")
 class HostNetworkTest {
 

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Real hosts on a simulated network, all of which take part in one topic. */
+/// Real hosts on a simulated network, all of which take part in one topic.
 final class Hosts {
 
   static final String TOPIC = "news";
@@ -52,7 +52,7 @@ final class Hosts {
     return topics.get(from).publish(Buffer.buffer(data)).result();
   }
 
-  /** The indexes of the hosts that have not received exactly this, except the publisher. */
+  /// The indexes of the hosts that have not received exactly this, except the publisher.
   List<Integer> without(int publisher, String... messages) {
     return cluster.up().stream()
         .map(SimSwarm.Node::index)

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** IDONTWANTs that want to be remembered. */
+/// IDONTWANTs that want to be remembered.
 @OwnJvm("it measures the heap")
 @Tag("slow")
 class IdontwantSpamAttackTest {

@@ -11,7 +11,7 @@ import io.vertx.core.Promise;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Messages that the application refuses. */
+/// Messages that the application refuses.
 @OwnJvm("it measures the heap")
 @Tag("slow")
 class InvalidMessageSpamAttackTest {

@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** IHAVE, IWANT and how messages find their way. */
+/// IHAVE, IWANT and how messages find their way.
 class LazyPushTest {
 
   private final VirtualTime time = new VirtualTime(1);
   private final RouterNode node = RouterNode.on(time);
   private final JoinedTopic topic = node.join("news");
 
-  /** Peers that are subscribed and not in the mesh. */
+  /// Peers that are subscribed and not in the mesh.
   private List<TestPeer> outside(int count) {
     List<TestPeer> peers = new ArrayList<>();
     for (int i = 0; i < count; i++) {

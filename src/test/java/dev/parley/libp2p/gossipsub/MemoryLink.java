@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** One end of a connection between two routers in memory; what is written arrives after a while. */
+/// One end of a connection between two routers in memory; what is written arrives after a while.
 final class MemoryLink implements PeerLink {
 
   private final RouterNode node;
@@ -20,7 +20,7 @@ final class MemoryLink implements PeerLink {
     this.latency = latency;
   }
 
-  /** The first node dials the second one. */
+  /// The first node dials the second one.
   static void connect(RouterNode dialler, RouterNode other, long latency) {
     MemoryLink near = new MemoryLink(dialler, latency);
     MemoryLink far = new MemoryLink(other, latency);

@@ -20,7 +20,7 @@ class MeshCheckTest {
   private final TestPeer peer = TestPeer.of(node, "news");
   private final List<String> told = new ArrayList<>();
 
-  /** A message a second; returns what the peer was told, except the messages. */
+  /// A message a second; returns what the peer was told, except the messages.
   private List<String> talk(int seconds, boolean answers) {
     told.clear();
     for (int i = 0; i < seconds; i++) {
@@ -51,7 +51,7 @@ class MeshCheckTest {
     assertThat(silentMillis()).isGreaterThan(30_000);
   }
 
-  /** A node reconnects a peer once in ten minutes only. */
+  /// A node reconnects a peer once in ten minutes only.
   @Test
   void no_mesh_has_a_silent_peer_for_more_than_a_minute() {
     long longest = 0;
@@ -119,7 +119,7 @@ class MeshCheckTest {
     assertThat(talk(10, true)).doesNotContain("SUBSCRIBE news");
   }
 
-  /** A GRAFT that crosses the peer's PRUNE would be penalized as too early. */
+  /// A GRAFT that crosses the peer's PRUNE would be penalized as too early.
   @Test
   void a_probe_repeats_no_graft() {
     peer.news();

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** GRAFT, PRUNE and what heartbeats do to a mesh. */
+/// GRAFT, PRUNE and what heartbeats do to a mesh.
 class MeshTest {
 
   private final VirtualTime time = new VirtualTime(1);
@@ -323,7 +323,7 @@ class MeshTest {
     assertThat(inMesh(better)).isEqualTo(2);
   }
 
-  /** Whoever answers nothing is soon out of the mesh. */
+  /// Whoever answers nothing is soon out of the mesh.
   private static void answer(TestPeer peer) {
     for (String word : peer.news()) {
       if (word.startsWith("IWANT ")) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Many peers send all but the last byte of a long RPC. */
+/// Many peers send all but the last byte of a long RPC.
 class PartialRpcAttackTest {
 
   private static final int BUDGET = 2 << 20;
@@ -95,7 +95,7 @@ class PartialRpcAttackTest {
     return cluster.await(connection.open(Protocol.IDS));
   }
 
-  /** Sends a message without its last byte, which is the last letter of the topic. */
+  /// Sends a message without its last byte, which is the last letter of the topic.
   private Stream begin(Stream stream, int length) {
     Buffer frame = frame(RawRpcs.message("news", new byte[length]));
     stream.write(frame.getBuffer(0, frame.length() - 1));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** CVE-2026-33040 and CVE-2026-34219: backoffs that no arithmetic survives. */
+/// CVE-2026-33040 and CVE-2026-34219: backoffs that no arithmetic survives.
 class PruneBackoffAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);

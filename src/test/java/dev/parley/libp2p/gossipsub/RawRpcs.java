@@ -3,7 +3,7 @@ package dev.parley.libp2p.gossipsub;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.nio.charset.StandardCharsets;
 
-/** RPCs as a peer would write them, by hand. */
+/// RPCs as a peer would write them, by hand.
 final class RawRpcs {
 
   private RawRpcs() {}
@@ -66,7 +66,7 @@ final class RawRpcs {
     return new ProtoWriter().message(3, new ProtoWriter().message(field, inner)).toBytes();
   }
 
-  /** Several RPCs as one. */
+  /// Several RPCs as one.
   static byte[] all(byte[]... rpcs) {
     int length = 0;
     for (byte[] rpc : rpcs) {

@@ -10,7 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The same message again and again. */
+/// The same message again and again.
 @OwnJvm("it measures the heap")
 @Tag("slow")
 class ReplayAttackTest {

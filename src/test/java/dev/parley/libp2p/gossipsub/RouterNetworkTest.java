@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Many routers, joined at random, in virtual time. */
+/// Many routers, joined at random, in virtual time.
 class RouterNetworkTest {
 
   private static final int NODES = 40;

@@ -16,10 +16,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A router in virtual time, and what it wants of its host. */
+/// A router in virtual time, and what it wants of its host.
 final class RouterNode implements RouterHost {
 
-  /** Anonymous messages that are known by their data, so that ids can be read. */
+  /// Anonymous messages that are known by their data, so that ids can be read.
   static final GossipOptions OPTIONS =
       GossipOptions.ANONYMOUS
           .withMessageId(message -> message.data().getBytes())

@@ -2,7 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-/** Pubsub's RPCs under Jazzer; see {@link dev.parley.protocol.DecoderFuzz} for how to run it. */
+/// Pubsub's RPCs under Jazzer; see [dev.parley.protocol.DecoderFuzz] for how to run it.
 class RpcFuzz {
 
   private final RpcFuzzTest rpcs = new RpcFuzzTest();

@@ -16,7 +16,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** RPCs, mutated at random. */
+/// RPCs, mutated at random.
 @Tag("slow")
 class RpcFuzzTest {
 

@@ -6,7 +6,7 @@ import dev.parley.libp2p.sim.VirtualTime;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** RPCs that take several turns of the loop, and what may happen in between. */
+/// RPCs that take several turns of the loop, and what may happen in between.
 class RpcHandlerTest {
 
   private static final int COUNT = 3 * RpcHandler.MESSAGES_PER_TICK;

@@ -15,7 +15,7 @@ import java.util.function.ToDoubleFunction;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Test;
 
-/** P1 to P7, each for itself. */
+/// P1 to P7, each for itself.
 class ScoresTest {
 
   private static final Counter NOTHING = new Counter(0, 0.5, 100);
@@ -31,7 +31,7 @@ class ScoresTest {
     return node(_ -> 0, scoring);
   }
 
-  /** With a score by the application, so that what is tested does not end in a prune. */
+  /// With a score by the application, so that what is tested does not end in a prune.
   private RouterNode node(ToDoubleFunction<PeerId> application, TopicScoring scoring) {
     ScoreOptions scores = ScoreOptions.DEFAULT.withoutColocation().withApplication(application);
     RouterNode node = new RouterNode(time, RouterNode.OPTIONS.withScores(scores));

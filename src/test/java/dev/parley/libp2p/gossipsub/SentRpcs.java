@@ -7,12 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a router sends, in words, one for each statement; read apart from the router's reader. */
+/// What a router sends, in words, one for each statement; read apart from the router's reader.
 final class SentRpcs {
 
   private SentRpcs() {}
 
-  /** Splits what was written into RPCs. */
+  /// Splits what was written into RPCs.
   static List<byte[]> frames(ByteBuf written) {
     List<byte[]> frames = new ArrayList<>();
     while (written.isReadable()) {

@@ -17,7 +17,7 @@ import org.bouncycastle.asn1.ASN1Sequence;
 import org.bouncycastle.asn1.DERSequence;
 import org.junit.jupiter.api.Test;
 
-/** Each policy takes its own messages and refuses all others. */
+/// Each policy takes its own messages and refuses all others.
 class SigningTest {
 
   private static final BigInteger CURVE_ORDER =

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Peers that answer nothing, to make this host connect again and again. */
+/// Peers that answer nothing, to make this host connect again and again.
 class SilentPeerAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);

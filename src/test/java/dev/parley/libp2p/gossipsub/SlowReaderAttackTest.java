@@ -7,7 +7,7 @@ import dev.parley.libp2p.sim.VirtualTime;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A peer that is in the mesh and does not read. */
+/// A peer that is in the mesh and does not read.
 class SlowReaderAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** CVE-2026-46679: hundreds of thousands of SUBSCRIBE in one RPC. */
+/// CVE-2026-46679: hundreds of thousands of SUBSCRIBE in one RPC.
 @OwnJvm("it measures the heap")
 @Tag("slow")
 class SubscribeFloodAttackTest {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Identities from many addresses that dial in and graft themselves into a mesh. */
+/// Identities from many addresses that dial in and graft themselves into a mesh.
 class SybilMeshAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** A peer of a router whose words a test chooses, and that notes what it is told. */
+/// A peer of a router whose words a test chooses, and that notes what it is told.
 final class TestPeer implements PeerLink {
 
   private static final Random KEYS = new Random(7);
@@ -37,14 +37,14 @@ final class TestPeer implements PeerLink {
     return new TestPeer(node, Protocol.MESHSUB_1_2, false, "10.0.0.2");
   }
 
-  /** A peer that subscribes to a topic. */
+  /// A peer that subscribes to a topic.
   static TestPeer of(RouterNode node, String topic) {
     TestPeer peer = of(node);
     peer.say(RawRpcs.subscribe(topic));
     return peer;
   }
 
-  /** The same peer on another connection, when it has left. */
+  /// The same peer on another connection, when it has left.
   TestPeer again(String topic) {
     TestPeer again = new TestPeer(node, key, Protocol.MESHSUB_1_2, false, "10.0.0.2");
     again.say(RawRpcs.subscribe(topic));
@@ -68,7 +68,7 @@ final class TestPeer implements PeerLink {
     node.router.drained(peer);
   }
 
-  /** What was heard since the last time, when the turn of the loop is over. */
+  /// What was heard since the last time, when the turn of the loop is over.
   List<String> news() {
     node.time.run(0);
     List<String> news = List.copyOf(heard);

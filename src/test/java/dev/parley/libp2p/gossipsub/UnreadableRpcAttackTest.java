@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** RPCs that are too long, or whose numbers overflow. */
+/// RPCs that are too long, or whose numbers overflow.
 class UnreadableRpcAttackTest {
 
   private final SimSwarm cluster = new SimSwarm(1);

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many peers send messages faster than they are validated. */
+/// Many peers send messages faster than they are validated.
 @Tag("slow")
 class ValidationFloodAttackTest {
 
@@ -91,7 +91,7 @@ class ValidationFloodAttackTest {
     assertThat(node.router.stats().duplicates()).isEqualTo(10L * copies.length - 1);
   }
 
-  /** Shorter and shorter messages, so that no gap is left. */
+  /// Shorter and shorter messages, so that no gap is left.
   private void flood() {
     for (int length = 1_000_000; length > 100; length /= 2) {
       for (int i = 0; i < 5; i++) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The application's judgement, which may take its time. */
+/// The application's judgement, which may take its time.
 class ValidationTest {
 
   private final VirtualTime time = new VirtualTime(1);

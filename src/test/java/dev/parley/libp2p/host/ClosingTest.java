@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A host that closes says goodbye, breaks no promise, and leaves nothing behind. */
+/// A host that closes says goodbye, breaks no promise, and leaves nothing behind.
 class ClosingTest {
 
   private static final String TALK = "/talk/1.0.0";

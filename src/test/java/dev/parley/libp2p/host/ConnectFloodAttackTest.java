@@ -29,11 +29,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * The attack: one machine connects thousands of times, over real sockets, and keeps what it gets.
- * The answer: it gets as many places as any machine, the rest is refused before anything is
- * computed, and others are served meanwhile.
- */
+/// The attack: one machine connects thousands of times, over real sockets, and keeps what it gets.
+/// The answer: it gets as many places as any machine, the rest is refused before anything is
+/// computed, and others are served meanwhile.
 @Tag("slow")
 @OwnJvm("it measures the heap")
 @ExtendWith(VertxExtension.class)
@@ -84,7 +82,7 @@ class ConnectFloodAttackTest {
     return await(stats(host)).refused().values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** The loopback network has many addresses, so the attacker has another than the honest host. */
+  /// The loopback network has many addresses, so the attacker has another than the honest host.
   private static Socket connectFromElsewhere(int port) throws IOException {
     Socket socket = new Socket();
     socket.setReuseAddress(true);

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Who is let in, and who is turned away before anything is computed for them. */
+/// Who is let in, and who is turned away before anything is computed for them.
 class ConnectionRulesTest {
 
   private final SimHosts hosts = new SimHosts(4);
@@ -194,7 +194,7 @@ class ConnectionRulesTest {
     return hosts.host(2, options -> options.withLimits(limits));
   }
 
-  /** A host with a key of its own on a machine that others may live on too. */
+  /// A host with a key of its own on a machine that others may live on too.
   private Host sharing(int machine, int key) {
     return hosts.await(hosts.startDialling(machine, SimHosts.key(key)));
   }

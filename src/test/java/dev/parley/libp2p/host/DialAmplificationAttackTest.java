@@ -16,11 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * The attack: a peer says that it lives at hundreds of addresses, those of a victim or those of the
- * host's own network, so that the host dials there. The answer: few addresses a peer, none of a
- * private network from a public peer, and no machine is dialled on when dial after dial fails.
- */
+/// The attack: a peer says that it lives at hundreds of addresses, those of a victim or those of
+/// the host's own network, so that the host dials there. The answer: few addresses a peer, none of
+/// a private network from a public peer, and no machine is dialled on when dial after dial fails.
 class DialAmplificationAttackTest {
 
   private static final String HOST = "198.51.100.1";
@@ -81,7 +79,7 @@ class DialAmplificationAttackTest {
     assertThat(reachedVictim).isBetween(1, 160);
   }
 
-  /** Meets a peer that announces what it likes, and waits until it has. */
+  /// Meets a peer that announces what it likes, and waits until it has.
   private PeerId meetLiar(List<Multiaddr> claimed) {
     Host liar = at(ATTACKER, 2, claimed);
     hosts.await(host.connect(Multiaddr.parse("/ip4/" + ATTACKER + "/tcp/4001")));

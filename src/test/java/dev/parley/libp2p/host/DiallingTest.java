@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class DiallingTest {
 
-  /** Nobody is there, and nobody says so. */
+  /// Nobody is there, and nobody says so.
   private static final int SILENT = 200;
 
   private final SimHosts hosts = new SimHosts(3);

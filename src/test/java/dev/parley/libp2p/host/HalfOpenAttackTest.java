@@ -15,11 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/**
- * The attack: machines connect and say nothing, or begin a handshake and stop, so that those who
- * mean it find no place. The answer: few places for each machine, little time for each handshake,
- * less while others wait.
- */
+/// The attack: machines connect and say nothing, or begin a handshake and stop, so that those who
+/// mean it find no place. The answer: few places for each machine, little time for each handshake,
+/// less while others wait.
 class HalfOpenAttackTest {
 
   private static final int MACHINES = 60;
@@ -82,7 +80,7 @@ class HalfOpenAttackTest {
     return Unpooled.buffer(1).writeByte(value);
   }
 
-  /** Machines that come back as soon as they are thrown out, for two minutes. */
+  /// Machines that come back as soon as they are thrown out, for two minutes.
   private void besiege(Consumer<RawConnection> opening) {
     for (int machine = 0; machine < MACHINES; machine++) {
       int from = 50 + machine;
@@ -101,7 +99,7 @@ class HalfOpenAttackTest {
     }
   }
 
-  /** How long an honest host needs that tries again and again. */
+  /// How long an honest host needs that tries again and again.
   private long millisToConnect() {
     Host honest = hosts.host(2);
     long start = hosts.time.now();

@@ -32,11 +32,9 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Whole conversations, damaged: what a peer really said is recorded, spoiled at random places, and
- * said again, by one who dials and by one who is dialled. Nothing may escape onto the loop, where
- * it would end the simulation, and the host must go on serving others.
- */
+/// Whole conversations, damaged: what a peer really said is recorded, spoiled at random places, and
+/// said again, by one who dials and by one who is dialled. Nothing may escape onto the loop, where
+/// it would end the simulation, and the host must go on serving others.
 @Tag("slow")
 class HostFuzzTest {
 
@@ -118,7 +116,7 @@ class HostFuzzTest {
     return ip;
   }
 
-  /** Says it in pieces, and hangs up, ends, or stays. */
+  /// Says it in pieces, and hangs up, ends, or stays.
   private void say(RawConnection link, byte[] bytes) {
     link.reader(read -> read.skipBytes(read.readableBytes()));
     Loop loop = hosts.time.loop();
@@ -165,7 +163,7 @@ class HostFuzzTest {
     return both;
   }
 
-  /** All that a peer says who connects, or is connected to, introduces itself, pings, and talks. */
+  /// All that a peer says who connects, or is connected to, introduces itself, pings, and talks.
   private byte[] recorded(boolean dials) {
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     SimHosts stage = new SimHosts(Fuzz.SEED);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What connections cost that nobody uses, over real sockets and with real keys. */
+/// What connections cost that nobody uses, over real sockets and with real keys.
 @OwnJvm("it measures the heap")
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
@@ -32,7 +32,7 @@ class IdleConnectionsTest {
 
   private static final int CONNECTIONS = 200;
 
-  /** Both ends together: sockets, ciphers, the muxer, and what was said in identify. */
+  /// Both ends together: sockets, ciphers, the muxer, and what was said in identify.
   private static final long MAX_BYTES_EACH = 48 << 10;
 
   @Test
@@ -55,7 +55,7 @@ class IdleConnectionsTest {
     assertThat(each).isLessThan(MAX_BYTES_EACH);
   }
 
-  /** The number of connections on which the peer has identified itself. */
+  /// The number of connections on which the peer has identified itself.
   private static long identified(Host host) {
     return onLoop(
         host,

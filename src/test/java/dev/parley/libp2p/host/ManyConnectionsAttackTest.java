@@ -13,10 +13,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * The attack: many connections fill their buffers, each within its own limit. The answer: all
- * connections share one budget, and those that hold it for longest lose their streams.
- */
+/// The attack: many connections fill their buffers, each within its own limit. The answer: all
+/// connections share one budget, and those that hold it for longest lose their streams.
 class ManyConnectionsAttackTest {
 
   private static final String PROTOCOL = "/files/1.0.0";
@@ -102,7 +100,7 @@ class ManyConnectionsAttackTest {
     return stream.closeHandler(_ -> open.remove(stream));
   }
 
-  /** Streams to the victim that nobody reads yet. */
+  /// Streams to the victim that nobody reads yet.
   private List<Stream> streams(int peers, int each) {
     List<Stream> streams = new ArrayList<>();
     for (int i = 0; i < peers; i++) {

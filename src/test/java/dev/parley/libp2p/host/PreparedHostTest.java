@@ -84,7 +84,7 @@ class PreparedHostTest {
         prepare);
   }
 
-  /** A machine that knows itself by an address that nobody outside can reach. */
+  /// A machine that knows itself by an address that nobody outside can reach.
   private record BehindRouter(Transport outside, String ip) implements Transport {
 
     @Override

@@ -22,7 +22,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
-/** Hosts on a simulated network; the n-th lives at 10.0.0.n. */
+/// Hosts on a simulated network; the n-th lives at 10.0.0.n.
 final class SimHosts {
 
   final VirtualTime time;
@@ -50,7 +50,7 @@ final class SimHosts {
         n, change.apply(HostOptions.of(key(n), Multiaddr.parse("/ip4/" + ip(n) + "/tcp/4001"))));
   }
 
-  /** A host that does not listen, so that many fit on one machine. */
+  /// A host that does not listen, so that many fit on one machine.
   Future<Host> startDialling(int n, PrivateKey key) {
     return start(n, HostOptions.of(key));
   }
@@ -94,7 +94,7 @@ final class SimHosts {
     return ((Libp2pException) future.cause()).reason();
   }
 
-  /** Lets time pass until something is so, a minute at most. */
+  /// Lets time pass until something is so, a minute at most.
   void until(BooleanSupplier condition) {
     long end = time.now() + 60_000;
     while (!condition.getAsBoolean()) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two hosts that dial each other at once end up with one connection, and no stream breaks. */
+/// Two hosts that dial each other at once end up with one connection, and no stream breaks.
 @Tag("slow")
 class SimultaneousDialTest {
 

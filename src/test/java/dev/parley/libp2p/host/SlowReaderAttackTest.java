@@ -13,10 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * The attack: a peer asks for much and reads nothing, so that answers pile up. The answer: a
- * careful handler is told to wait; of a careless one, no more piles up than a connection may hold.
- */
+/// The attack: a peer asks for much and reads nothing, so that answers pile up. The answer: a
+/// careful handler is told to wait; of a careless one, no more piles up than a connection may hold.
 @OwnJvm("it measures the heap")
 @Tag("slow")
 class SlowReaderAttackTest {
@@ -84,7 +82,7 @@ class SlowReaderAttackTest {
     stream.drainHandler(_ -> sendCarefully(stream));
   }
 
-  /** 256 MB, without a thought for who reads it. */
+  /// 256 MB, without a thought for who reads it.
   private void sendCarelessly(Stream stream) {
     stream.closeHandler(_ -> {});
     for (int i = 0; i < 128; i++) {

@@ -16,11 +16,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * The attack: a peer opens streams without end, in a protocol that is answered or in one that is
- * not, and leaves them open. The answer: so many of each protocol, so many in all, and whoever goes
- * on is left.
- */
+/// The attack: a peer opens streams without end, in a protocol that is answered or in one that is
+/// not, and leaves them open. The answer: so many of each protocol, so many in all, and whoever
+/// goes on is left.
 @OwnJvm("it measures the heap")
 @Tag("slow")
 class StreamFloodAttackTest {
@@ -32,7 +30,7 @@ class StreamFloodAttackTest {
   private final SimHosts hosts = new SimHosts(12);
   private final Host victim = hosts.host(1);
 
-  /** Its own limits do not stop the attacker. */
+  /// Its own limits do not stop the attacker.
   private final Host attacker =
       hosts.host(
           2,

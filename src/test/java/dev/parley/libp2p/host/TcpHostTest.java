@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Hosts over real sockets and real keys, two in one Vert.x. */
+/// Hosts over real sockets and real keys, two in one Vert.x.
 class TcpHostTest {
 
   private static final String ECHO = "/echo/1.0.0";

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What stays when there are too many connections. */
+/// What stays when there are too many connections.
 class TrimmingTest {
 
   private static final String TALK = "/talk/1.0.0";

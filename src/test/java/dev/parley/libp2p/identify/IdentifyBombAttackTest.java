@@ -17,7 +17,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A peer introduces itself with too much, with half of it, or as somebody else. */
+/// A peer introduces itself with too much, with half of it, or as somebody else.
 class IdentifyBombAttackTest {
 
   private final TestPair pair = new TestPair();
@@ -240,7 +240,7 @@ class IdentifyBombAttackTest {
     pair.push(push.encoded());
   }
 
-  /** Whatever it says, the host learns nothing, and nothing else breaks. */
+  /// Whatever it says, the host learns nothing, and nothing else breaks.
   private void assertUnknown() {
     Connection connection = pair.connect();
     cluster.run(60_000);

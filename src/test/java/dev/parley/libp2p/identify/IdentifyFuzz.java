@@ -3,10 +3,8 @@ package dev.parley.libp2p.identify;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.parley.base.MalformedException;
 
-/**
- * What peers say of themselves under Jazzer; see {@link dev.parley.protocol.DecoderFuzz} for how to
- * run it.
- */
+/// What peers say of themselves under Jazzer; see [dev.parley.protocol.DecoderFuzz] for how to run
+/// it.
 class IdentifyFuzz {
 
   @FuzzTest(maxDuration = "60s")

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever bytes a peer introduces itself with: they are read within their bounds, or refused. */
+/// Whatever bytes a peer introduces itself with: they are read within their bounds, or refused.
 @Tag("slow")
 class IdentifyFuzzTest {
 

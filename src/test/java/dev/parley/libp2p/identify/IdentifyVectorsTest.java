@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What another implementation wrote, byte for byte. */
+/// What another implementation wrote, byte for byte.
 class IdentifyVectorsTest {
 
   private static final JsonNode VECTORS = read();

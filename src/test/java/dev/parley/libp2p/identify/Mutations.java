@@ -3,7 +3,7 @@ package dev.parley.libp2p.identify;
 import java.util.Arrays;
 import java.util.Random;
 
-/** Changes bytes at random, a little at a time. */
+/// Changes bytes at random, a little at a time.
 public final class Mutations {
 
   private Mutations() {}

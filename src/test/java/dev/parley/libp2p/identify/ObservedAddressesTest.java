@@ -158,7 +158,7 @@ class ObservedAddressesTest {
     return Multiaddr.parse("/ip4/50." + network + ".1.1/tcp/4001");
   }
 
-  /** As much of a connection as an observation takes. */
+  /// As much of a connection as an observation takes.
   private record Seen(PeerId remotePeer, Multiaddr remoteAddress, boolean isInitiator)
       implements Connection {
 

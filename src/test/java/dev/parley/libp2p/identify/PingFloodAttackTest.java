@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A peer asks for more than any peer needs to know, or does not listen to the answers. */
+/// A peer asks for more than any peer needs to know, or does not listen to the answers.
 class PingFloodAttackTest {
 
   private static final int SECONDS = 5;
@@ -87,7 +87,7 @@ class PingFloodAttackTest {
     return cluster.await(mallory.open(host.peerId(), Ping.PROTOCOL));
   }
 
-  /** Writes as long as the stream takes it. */
+  /// Writes as long as the stream takes it.
   private void flood(Stream stream, long most) {
     Buffer questions = Buffer.buffer(new byte[32 * Ping.LENGTH]);
     long[] left = {most};

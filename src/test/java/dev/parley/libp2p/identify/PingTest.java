@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class PingTest {
 
-  /** The simulated network takes 25 milliseconds one way. */
+  /// The simulated network takes 25 milliseconds one way.
   private static final long ROUND_TRIP = 50;
 
   private final TestPair pair = new TestPair();

@@ -13,7 +13,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
 import java.util.List;
 
-/** An honest host, and another one whose answers a test writes itself. */
+/// An honest host, and another one whose answers a test writes itself.
 final class TestPair {
 
   final SimSwarm cluster;
@@ -30,7 +30,7 @@ final class TestPair {
     this.other = cluster.host(1);
   }
 
-  /** Connects when the other host, which is honest itself, has nothing more to push. */
+  /// Connects when the other host, which is honest itself, has nothing more to push.
   Connection connect() {
     cluster.run(2_000);
     Connection connection = cluster.await(host.connect(cluster.node(1).address()));
@@ -38,7 +38,7 @@ final class TestPair {
     return connection;
   }
 
-  /** What the host knows of the other after some time; null if nothing. */
+  /// What the host knows of the other after some time; null if nothing.
   PeerInfo known() {
     Connection connection = host.connection(other.peerId());
     return connection == null ? null : connection.info();
@@ -50,7 +50,7 @@ final class TestPair {
     return known();
   }
 
-  /** The other host introduces itself with these frames. */
+  /// The other host introduces itself with these frames.
   void answerWith(byte[]... frames) {
     answerWith(stream -> write(stream, frames));
   }
@@ -59,7 +59,7 @@ final class TestPair {
     other.handle(Identify.PROTOCOL, StreamLimits.DEFAULT, handler);
   }
 
-  /** The other host pushes these frames. */
+  /// The other host pushes these frames.
   void push(byte[]... frames) {
     other.open(host.peerId(), Identify.PUSH_PROTOCOL).onSuccess(stream -> write(stream, frames));
     cluster.run(1_000);
@@ -74,7 +74,7 @@ final class TestPair {
     stream.end();
   }
 
-  /** A message as the other host would send it. */
+  /// A message as the other host would send it.
   IdentifyMessage message() {
     IdentifyMessage message = new IdentifyMessage();
     message.publicKey = other.key().publicKey().encoded();

@@ -1,6 +1,6 @@
 package dev.parley.libp2p.interop;
 
-/** Which of the two sides opens the connection. */
+/// Which of the two sides opens the connection.
 enum Dialler {
   JAVA {
     @Override
@@ -17,6 +17,6 @@ enum Dialler {
     }
   };
 
-  /** Dials, and waits for the other side, which finishes the handshake later. */
+  /// Dials, and waits for the other side, which finishes the handshake later.
   abstract void connect(JavaPeer java, JsPeer js);
 }

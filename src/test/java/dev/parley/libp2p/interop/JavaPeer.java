@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** A host of ours with all that the tests need, for a thread that may wait. */
+/// A host of ours with all that the tests need, for a thread that may wait.
 final class JavaPeer implements AutoCloseable {
 
   static final String AGENT = "parley-interop";
@@ -63,7 +63,7 @@ final class JavaPeer implements AutoCloseable {
     return host.peerId();
   }
 
-  /** Where it listens, with its id at the end. */
+  /// Where it listens, with its id at the end.
   Multiaddr address() {
     return call(host, () -> host.addresses().getFirst()).withPeer(id());
   }
@@ -72,7 +72,7 @@ final class JavaPeer implements AutoCloseable {
     return host;
   }
 
-  /** Its pubsub, started when first asked for; for the host's loop. */
+  /// Its pubsub, started when first asked for; for the host's loop.
   PubSub pubsub() {
     if (pubsub == null) {
       pubsub =
@@ -86,7 +86,7 @@ final class JavaPeer implements AutoCloseable {
     return pubsub;
   }
 
-  /** Its Kademlia, started when first asked for; for the host's loop. */
+  /// Its Kademlia, started when first asked for; for the host's loop.
   Kademlia kademlia() {
     if (kademlia == null) {
       kademlia = Kademlia.start(host, KademliaOptions.DEFAULT);
@@ -94,12 +94,12 @@ final class JavaPeer implements AutoCloseable {
     return kademlia;
   }
 
-  /** Runs something on the host's loop and waits for it. */
+  /// Runs something on the host's loop and waits for it.
   <T> T on(Callable<T> task) {
     return call(host, task);
   }
 
-  /** Starts something on the host's loop and waits until it is done. */
+  /// Starts something on the host's loop and waits until it is done.
   <T> T async(Callable<Future<T>> task) {
     CompletableFuture<T> done = new CompletableFuture<>();
     host.loop()
@@ -113,7 +113,7 @@ final class JavaPeer implements AutoCloseable {
     return await(done);
   }
 
-  /** The round trip to a peer, in milliseconds. */
+  /// The round trip to a peer, in milliseconds.
   long ping(PeerId peer) {
     return async(() -> host.ping(peer));
   }
@@ -122,24 +122,24 @@ final class JavaPeer implements AutoCloseable {
     return async(() -> host.connect(address)).remotePeer();
   }
 
-  /** Uses a new stream to a peer that is connected. */
+  /// Uses a new stream to a peer that is connected.
   <T> T stream(PeerId peer, String protocol, Function<Stream, Future<T>> use) {
     return async(() -> host.open(peer, protocol).compose(use));
   }
 
-  /** Waits until something is true, as seen on the host's loop. */
+  /// Waits until something is true, as seen on the host's loop.
   void until(Callable<Boolean> condition) {
     await().until(() -> async(() -> Future.succeededFuture(condition.call())));
   }
 
-  /** Joins a topic and keeps what is delivered. */
+  /// Joins a topic and keeps what is delivered.
   Subscription subscribe(String topic) {
     List<PubSubMessage> delivered = new CopyOnWriteArrayList<>();
     Topic joined = on(() -> pubsub().join(topic).handler(delivered::add));
     return new Subscription(this, joined, delivered);
   }
 
-  /** The only connection to a peer. */
+  /// The only connection to a peer.
   Connection connectionTo(PeerId peer) {
     return on(() -> host.connection(peer));
   }
@@ -149,7 +149,7 @@ final class JavaPeer implements AutoCloseable {
     async(host::close);
   }
 
-  /** A topic, and what came from it. */
+  /// A topic, and what came from it.
   record Subscription(JavaPeer peer, Topic topic, List<PubSubMessage> delivered) {
 
     int publish(String text) {
@@ -164,7 +164,7 @@ final class JavaPeer implements AutoCloseable {
       peer.until(() -> topic.peers().contains(other));
     }
 
-    /** Waits for so many messages; the texts of all, in order. */
+    /// Waits for so many messages; the texts of all, in order.
     List<String> texts(int count) {
       peer.until(() -> delivered.size() >= count);
       return delivered.stream().map(message -> message.data().toString()).toList();

@@ -25,11 +25,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One connection with js-libp2p, whoever dialled, with either kind of key, and what runs on it. */
+/// One connection with js-libp2p, whoever dialled, with either kind of key, and what runs on it.
 @Tag("release")
 class JsConnectionIT {
 
-  /** Far more than a window, so that both sides must give it back. */
+  /// Far more than a window, so that both sides must give it back.
   private static final long MANY_BYTES = TestSize.of(20, 64) << 20;
 
   private static final Map<Kind, PeerPair> MEETINGS = new LinkedHashMap<>();
@@ -44,7 +44,7 @@ class JsConnectionIT {
         .flatMap(kinds -> kinds);
   }
 
-  /** For what the key has no part in. */
+  /// For what the key has no part in.
   static Stream<Kind> eachDialler() {
     return Stream.of(JsStack.values()).flatMap(stack -> kinds(stack, KeyType.SECP256K1));
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Topics that are shared with js-libp2p. */
+/// Topics that are shared with js-libp2p.
 @Tag("release")
 class JsGossipIT {
 
@@ -218,7 +218,7 @@ class JsGossipIT {
     return new ProtoWriter().text(2, text).text(4, TOPIC);
   }
 
-  /** A message of somebody who is not connected, whose signature is right. */
+  /// A message of somebody who is not connected, whose signature is right.
   private static ProtoWriter signed(String text) {
     PrivateKey author = PrivateKey.generate(KeyType.SECP256K1, new Random(3));
     ProtoWriter message =

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Connections on which nothing is said live on. The test waits, so it runs beside the others. */
+/// Connections on which nothing is said live on. The test waits, so it runs beside the others.
 @Order(1)
 @Tag("release")
 class JsIdleIT {
 
-  /** Long enough for every keep-alive of js-libp2p: its muxer pings every 30 s. */
+  /// Long enough for every keep-alive of js-libp2p: its muxer pings every 30 s.
   private static final long IDLE_SECONDS = 300;
 
   private final Peers peers = new Peers();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Peers find each other through one that knows both, whichever of them are js-libp2p. */
+/// Peers find each other through one that knows both, whichever of them are js-libp2p.
 @Tag("release")
 class JsKademliaIT {
 

@@ -5,10 +5,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/**
- * How a peer of js-libp2p is started; {@code src/test/interoperability/js/node.mjs} says what there
- * is.
- */
+/// How a peer of js-libp2p is started; `src/test/interoperability/js/node.mjs` says what there is.
 public final class JsOptions {
 
   private final JsStack stack;
@@ -19,7 +16,7 @@ public final class JsOptions {
     this.values = values;
   }
 
-  /** A peer with a fresh secp256k1 key that neither signs messages nor wants them signed. */
+  /// A peer with a fresh secp256k1 key that neither signs messages nor wants them signed.
   public static JsOptions of(JsStack stack) {
     return new JsOptions(stack, new JsonObject());
   }
@@ -28,22 +25,22 @@ public final class JsOptions {
     return with("key", type.name().toLowerCase(java.util.Locale.ROOT));
   }
 
-  /** A peer that signs its messages and wants others to. */
+  /// A peer that signs its messages and wants others to.
   public JsOptions signing() {
     return with("policy", "StrictSign");
   }
 
-  /** A peer whose signatures in the handshake have a high s. */
+  /// A peer whose signatures in the handshake have a high s.
   public JsOptions withHighSInNoise() {
     return with("highS", "noise");
   }
 
-  /** A peer whose signatures of messages have a high s. */
+  /// A peer whose signatures of messages have a high s.
   public JsOptions withHighSInGossip() {
     return with("highS", "gossip").signing();
   }
 
-  /** A peer that keeps out of meshes, and for long announces what it knows instead. */
+  /// A peer that keeps out of meshes, and for long announces what it knows instead.
   public JsOptions keptOutOfMeshes() {
     return with(
         "gossip",
@@ -58,29 +55,28 @@ public final class JsOptions {
             .put("floodPublish", false));
   }
 
-  /** A peer whose handshake names no muxer, like those of rust-libp2p. */
+  /// A peer whose handshake names no muxer, like those of rust-libp2p.
   public JsOptions namingNoMuxer() {
     return with("earlyMuxer", false);
   }
 
-  /** A peer that looks for others at these addresses. */
+  /// A peer that looks for others at these addresses.
   public JsOptions bootstrappingFrom(List<String> addresses) {
     return with("bootstrap", new JsonArray(addresses));
   }
 
-  /**
-   * A peer as js-libp2p is by default: it pings those it is connected to, and hangs up if it fails.
-   */
+  /// A peer as js-libp2p is by default: it pings those it is connected to, and hangs up if it
+  /// fails.
   public JsOptions monitoring() {
     return with("monitor", true).with("pingTimeout", 10_000);
   }
 
-  /** A peer of {@link JsStack#JS3} that also dials WebSockets, and trusts this certificate. */
+  /// A peer of [JsStack#JS3] that also dials WebSockets, and trusts this certificate.
   public JsOptions withWebSockets(String pem) {
     return with("trust", pem);
   }
 
-  /** A peer of {@link JsStack#JS3} that listens on a WebSocket instead of plain TCP. */
+  /// A peer of [JsStack#JS3] that listens on a WebSocket instead of plain TCP.
   public JsOptions listeningOnWebSocket() {
     return with("listen", "ws");
   }

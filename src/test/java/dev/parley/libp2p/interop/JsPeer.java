@@ -6,7 +6,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/** A node of js-libp2p, which does what it is told. */
+/// A node of js-libp2p, which does what it is told.
 public final class JsPeer implements AutoCloseable {
 
   private final JsProcess process;
@@ -15,7 +15,7 @@ public final class JsPeer implements AutoCloseable {
   private final PeerId id;
   private final Multiaddr address;
 
-  /** What a peer said of itself in identify, as js-libp2p read it. */
+  /// What a peer said of itself in identify, as js-libp2p read it.
   public record Introduction(
       String agent,
       String protocolVersion,
@@ -24,13 +24,13 @@ public final class JsPeer implements AutoCloseable {
       String observed,
       List<String> recordAddresses) {}
 
-  /** A message as js-libp2p delivered it; the author is null if it was not signed. */
+  /// A message as js-libp2p delivered it; the author is null if it was not signed.
   public record Heard(String text, String id, String from, String author) {}
 
-  /** What arrived over a stream. */
+  /// What arrived over a stream.
   public record Download(long bytes, String sha256, double millis) {}
 
-  /** What a process costs, in milliseconds of processor time and bytes. */
+  /// What a process costs, in milliseconds of processor time and bytes.
   public record Usage(double cpu, long heap, long memory) {}
 
   private JsPeer(JsProcess process, JsOptions options, Runnable end) {
@@ -44,12 +44,12 @@ public final class JsPeer implements AutoCloseable {
     address = Multiaddr.parse(started.getJsonArray("addresses").getString(0));
   }
 
-  /** Starts a peer. */
+  /// Starts a peer.
   public static JsPeer start(JsOptions options) {
     return new JsPeer(JsProcess.shared(options.stack()), options, () -> {});
   }
 
-  /** Starts a peer in a process that it does not share. */
+  /// Starts a peer in a process that it does not share.
   public static JsPeer startAlone(JsOptions options) {
     JsProcess process = JsProcess.start(options.stack());
     return new JsPeer(process, options, process::close);
@@ -59,7 +59,7 @@ public final class JsPeer implements AutoCloseable {
     return id;
   }
 
-  /** Where it listens, with its id at the end. */
+  /// Where it listens, with its id at the end.
   public Multiaddr address() {
     return address;
   }
@@ -72,27 +72,27 @@ public final class JsPeer implements AutoCloseable {
     command("hangUp", "peer", peer.toString());
   }
 
-  /** The peers of its connections, one for each. */
+  /// The peers of its connections, one for each.
   public List<PeerId> connections() {
     return strings(command("connections")).stream().map(PeerId::parse).toList();
   }
 
-  /** Waits until it has a connection with a peer. */
+  /// Waits until it has a connection with a peer.
   public void awaitConnection(PeerId peer) {
     command("connected", "peer", peer.toString());
   }
 
-  /** Waits until it has lost a peer, even if it has dialled that peer again since. */
+  /// Waits until it has lost a peer, even if it has dialled that peer again since.
   public void awaitDisconnect(PeerId peer) {
     command("disconnected", "peer", peer.toString());
   }
 
-  /** Waits until nobody is connected. */
+  /// Waits until nobody is connected.
   public void awaitNoConnections() {
     command("alone");
   }
 
-  /** Pings one after the other; the milliseconds each took. */
+  /// Pings one after the other; the milliseconds each took.
   public List<Double> ping(PeerId peer, int count) {
     return numbers(command("ping", "peer", peer.toString(), "count", count));
   }
@@ -108,22 +108,22 @@ public final class JsPeer implements AutoCloseable {
         strings(said.getJsonArray("recordAddresses")));
   }
 
-  /** Waits until it has heard that a peer speaks a protocol, or does so no more. */
+  /// Waits until it has heard that a peer speaks a protocol, or does so no more.
   public void awaitSpeaks(PeerId peer, String protocol, boolean expected) {
     command("speaks", "peer", peer.toString(), "protocol", protocol, "expected", expected);
   }
 
-  /** Serves the echo under one more name. */
+  /// Serves the echo under one more name.
   public void serve(String protocol) {
     command("serve", "protocol", protocol);
   }
 
-  /** Sends random bytes over many streams at once and has them sent back. */
+  /// Sends random bytes over many streams at once and has them sent back.
   public void echo(PeerId peer, int streams, int bytes) {
     command("echo", "peer", peer.toString(), "streams", streams, "bytes", bytes);
   }
 
-  /** The same, with the bytes right behind the proposals of the protocol; only libp2p 2 does it. */
+  /// The same, with the bytes right behind the proposals of the protocol; only libp2p 2 does it.
   public void echoLazily(PeerId peer, int streams, int bytes) {
     JsonObject arguments =
         new JsonObject()
@@ -134,7 +134,7 @@ public final class JsPeer implements AutoCloseable {
     command("echo", arguments, JsProcess.PATIENCE_SECONDS);
   }
 
-  /** Sends bytes over one stream; the milliseconds until their hash was confirmed. */
+  /// Sends bytes over one stream; the milliseconds until their hash was confirmed.
   public double upload(PeerId peer, long bytes) {
     return ((Number) command("upload", "peer", peer.toString(), "bytes", bytes)).doubleValue();
   }
@@ -144,18 +144,18 @@ public final class JsPeer implements AutoCloseable {
     return new Download(got.getLong("bytes"), got.getString("sha256"), got.getDouble("millis"));
   }
 
-  /** Sends bytes over one stream; the milliseconds until it was confirmed that all came. */
+  /// Sends bytes over one stream; the milliseconds until it was confirmed that all came.
   public double pour(PeerId peer, long bytes) {
     JsonObject arguments = new JsonObject().put("peer", peer.toString()).put("bytes", bytes);
     return ((Number) command("pour", arguments, 300)).doubleValue();
   }
 
-  /** Sends a few bytes to and fro over one stream; the milliseconds of each time. */
+  /// Sends a few bytes to and fro over one stream; the milliseconds of each time.
   public List<Double> roundTrips(PeerId peer, int count) {
     return numbers(command("roundTrips", "peer", peer.toString(), "count", count));
   }
 
-  /** Sends requests over one stream, none waiting for the answer of another; all answers. */
+  /// Sends requests over one stream, none waiting for the answer of another; all answers.
   public JsonArray request(PeerId peer, JsonArray bodies) {
     return (JsonArray) command("request", "peer", peer.toString(), "bodies", bodies);
   }
@@ -168,24 +168,24 @@ public final class JsPeer implements AutoCloseable {
     command("unsubscribe", "topic", topic);
   }
 
-  /** Publishes; to how many peers it went. */
+  /// Publishes; to how many peers it went.
   public int publish(String topic, String text) {
     return ((Number) command("publish", "topic", topic, "text", text)).intValue();
   }
 
-  /** Publishes many messages; the milliseconds it took. */
+  /// Publishes many messages; the milliseconds it took.
   public double flood(String topic, int count, int bytes) {
     JsonObject flood = new JsonObject().put("topic", topic).put("count", count).put("bytes", bytes);
     return ((Number) command("flood", flood, 300)).doubleValue();
   }
 
-  /** Waits for so many messages; all that were delivered, in order. */
+  /// Waits for so many messages; all that were delivered, in order.
   public List<Heard> messages(String topic, int count) {
     JsonArray messages = (JsonArray) command("messages", "topic", topic, "count", count);
     return messages.stream().map(JsonObject.class::cast).map(JsPeer::heard).toList();
   }
 
-  /** Waits until so many messages were delivered, however many. */
+  /// Waits until so many messages were delivered, however many.
   public void awaitReceived(String topic, int count) {
     command("received", new JsonObject().put("topic", topic).put("count", count), 300);
   }
@@ -202,35 +202,35 @@ public final class JsPeer implements AutoCloseable {
     command("subscribed", "topic", topic, "peer", peer.toString());
   }
 
-  /** Sends an RPC of gossipsub as it is. */
+  /// Sends an RPC of gossipsub as it is.
   public void sendRpc(PeerId peer, byte[] rpc) {
     String hex = java.util.HexFormat.of().formatHex(rpc);
     command("sendRpc", "peer", peer.toString(), "hex", hex);
   }
 
-  /** Waits until its routing table has so many peers. */
+  /// Waits until its routing table has so many peers.
   public void awaitRoutes(int count) {
     command("routes", "count", count);
   }
 
-  /** Looks for a peer in the network; its addresses. */
+  /// Looks for a peer in the network; its addresses.
   public List<String> findPeer(PeerId peer) {
     return strings(command("findPeer", "peer", peer.toString()));
   }
 
-  /** Looks for the peers closest to a key made from a text. */
+  /// Looks for the peers closest to a key made from a text.
   public List<PeerId> closest(String text) {
     return strings(command("closest", "text", text)).stream().map(PeerId::parse).toList();
   }
 
-  /** What its process costs. */
+  /// What its process costs.
   public Usage usage() {
     JsonObject usage =
         (JsonObject) process.command("usage", new JsonObject(), JsProcess.PATIENCE_SECONDS);
     return new Usage(usage.getDouble("cpu"), usage.getLong("heap"), usage.getLong("memory"));
   }
 
-  /** Connects and closes so often; the milliseconds it took. */
+  /// Connects and closes so often; the milliseconds it took.
   public double handshakes(Multiaddr target, int count, int parallel) {
     JsonObject arguments =
         new JsonObject()
@@ -240,7 +240,7 @@ public final class JsPeer implements AutoCloseable {
     return ((Number) command("handshakes", arguments, 300)).doubleValue();
   }
 
-  /** Gives any order that {@code src/test/interoperability/js/peers.mjs} knows; the answer. */
+  /// Gives any order that `src/test/interoperability/js/peers.mjs` knows; the answer.
   public Object tell(String name, JsonObject arguments) {
     return command(name, arguments.copy(), JsProcess.PATIENCE_SECONDS);
   }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Peers of js-libp2p reach each other, so where we do not reach them it is not for their setup. */
+/// Peers of js-libp2p reach each other, so where we do not reach them it is not for their setup.
 @Tag("release")
 class JsPeerIT {
 

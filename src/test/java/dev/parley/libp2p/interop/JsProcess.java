@@ -16,15 +16,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A process of Node.js with peers of one stack in it, and the line to it. */
+/// A process of Node.js with peers of one stack in it, and the line to it.
 final class JsProcess implements AutoCloseable {
 
-  /** Generous: a machine may be busy with other things. */
+  /// Generous: a machine may be busy with other things.
   static final long PATIENCE_SECONDS = Wait.LIMIT.toSeconds();
 
   private static final int SHOWN_ERRORS = 4_000;
 
-  /** A process takes longer to start than a peer in it, and warms up; so tests share one. */
+  /// A process takes longer to start than a peer in it, and warms up; so tests share one.
   private static final Map<JsStack, JsProcess> SHARED = new EnumMap<>(JsStack.class);
 
   private final JsStack stack;
@@ -58,7 +58,7 @@ final class JsProcess implements AutoCloseable {
     }
   }
 
-  /** The process that lives as long as this one. */
+  /// The process that lives as long as this one.
   static synchronized JsProcess shared(JsStack stack) {
     JsProcess present = SHARED.get(stack);
     if (present == null || !present.process.isAlive()) {
@@ -68,7 +68,7 @@ final class JsProcess implements AutoCloseable {
     return present;
   }
 
-  /** Gives an order and waits for the answer. */
+  /// Gives an order and waits for the answer.
   Object command(String name, JsonObject arguments, long patienceSeconds) {
     CompletableFuture<Object> answer = new CompletableFuture<>();
     long number = send(name, arguments, answer);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Peers that are not who they should be get no connection. */
+/// Peers that are not who they should be get no connection.
 @Tag("release")
 class JsRefusalIT {
 
@@ -42,7 +42,7 @@ class JsRefusalIT {
     assertThat(java.on(() -> java.host().connections().isEmpty())).isTrue();
   }
 
-  /** libp2p 2 connects to whoever answers, so the other direction is about libp2p 3 only. */
+  /// libp2p 2 connects to whoever answers, so the other direction is about libp2p 3 only.
   @Test
   void js_refuses_us_if_it_dialled_another() {
     JsPeer js = peers.js(JsOptions.of(JsStack.JS3));

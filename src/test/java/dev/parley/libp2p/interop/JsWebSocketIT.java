@@ -7,7 +7,7 @@ import dev.parley.libp2p.keys.KeyType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A host of ours dials a WebSocket on which js-libp2p listens. */
+/// A host of ours dials a WebSocket on which js-libp2p listens.
 @Tag("release")
 class JsWebSocketIT {
 

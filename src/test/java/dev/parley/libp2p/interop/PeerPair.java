@@ -3,10 +3,10 @@ package dev.parley.libp2p.interop;
 import dev.parley.libp2p.keys.KeyType;
 import java.util.function.UnaryOperator;
 
-/** A host of ours and a peer of js-libp2p that are connected. */
+/// A host of ours and a peer of js-libp2p that are connected.
 record PeerPair(Peers peers, JavaPeer java, JsPeer js) implements AutoCloseable {
 
-  /** Which kinds of peers meet, and who dials; both have a key of the same kind if we can. */
+  /// Which kinds of peers meet, and who dials; both have a key of the same kind if we can.
   record Kind(JsStack stack, KeyType key, Dialler dialler) {
 
     @Override

@@ -8,18 +8,18 @@ import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Starts peers of either kind for a test, and ends them all with it. */
+/// Starts peers of either kind for a test, and ends them all with it.
 final class Peers implements AutoCloseable {
 
   private final Vertx vertx = Vertx.vertx();
   private final Deque<Runnable> ends = new ArrayDeque<>();
 
-  /** A host of ours that speaks pubsub and Kademlia only when it is asked to. */
+  /// A host of ours that speaks pubsub and Kademlia only when it is asked to.
   JavaPeer java(KeyType key) {
     return java(key, SigningPolicy.STRICT_NO_SIGN);
   }
 
-  /** A host of ours that speaks pubsub from the start. */
+  /// A host of ours that speaks pubsub from the start.
   JavaPeer gossiping(KeyType key, SigningPolicy signing) {
     JavaPeer peer = java(key, signing);
     peer.on(peer::pubsub);

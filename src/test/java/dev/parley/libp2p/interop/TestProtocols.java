@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** What the peers of the tests answer on streams, and the other ends of it: as protocols.mjs. */
+/// What the peers of the tests answer on streams, and the other ends of it: as protocols.mjs.
 public final class TestProtocols {
 
   public static final String ECHO = "/parley/test/echo/1";
@@ -35,7 +35,7 @@ public final class TestProtocols {
 
   private TestProtocols() {}
 
-  /** Serves them all. */
+  /// Serves them all.
   public static void serve(Host host) {
     host.handle(ECHO, LIMITS, TestProtocols::sendBack);
     host.handle(UPLOAD, LIMITS, TestProtocols::takeUpload);
@@ -83,7 +83,7 @@ public final class TestProtocols {
     stream.endHandler(_ -> stream.end());
   }
 
-  /** Sends bytes and has them sent back; fails if others come back. */
+  /// Sends bytes and has them sent back; fails if others come back.
   static Future<Void> echo(Stream stream, byte[] bytes) {
     Future<Buffer> answer = all(stream);
     stream.write(Buffer.buffer(bytes));
@@ -94,7 +94,7 @@ public final class TestProtocols {
             : Future.failedFuture("the echo differs from what was sent"));
   }
 
-  /** Sends so many bytes; done when the other side has confirmed their hash. */
+  /// Sends so many bytes; done when the other side has confirmed their hash.
   static Future<Void> upload(Stream stream, long bytes) {
     Future<Buffer> answer = all(stream);
     Pattern pattern = new Pattern(stream, bytes);
@@ -105,7 +105,7 @@ public final class TestProtocols {
             : Future.failedFuture("the hash differs from that of what was sent"));
   }
 
-  /** Sends so many bytes, unhashed; done when the other side has said that all came. */
+  /// Sends so many bytes, unhashed; done when the other side has said that all came.
   public static Future<Void> pour(Stream stream, long bytes) {
     Future<Buffer> answer = all(stream);
     pour(stream, Buffer.buffer(new byte[PIECE]), bytes);
@@ -131,7 +131,7 @@ public final class TestProtocols {
     stream.end();
   }
 
-  /** Sends a few bytes to and fro so often; the nanoseconds of each time. */
+  /// Sends a few bytes to and fro so often; the nanoseconds of each time.
   public static Future<List<Long>> roundTrips(Stream stream, int count) {
     Promise<List<Long>> done = Promise.promise();
     List<Long> nanos = new ArrayList<>();
@@ -151,7 +151,7 @@ public final class TestProtocols {
     return done.future();
   }
 
-  /** Asks for so many bytes; their SHA-256, in hex. */
+  /// Asks for so many bytes; their SHA-256, in hex.
   static Future<String> download(Stream stream, long bytes) {
     Promise<String> done = Promise.promise();
     MessageDigest hash = Digests.newSha256();
@@ -173,7 +173,7 @@ public final class TestProtocols {
     return done.future();
   }
 
-  /** Sends requests, none waiting for the answer of another; all answers. */
+  /// Sends requests, none waiting for the answer of another; all answers.
   static Future<List<Map<String, Object>>> request(Stream stream, List<?> bodies) {
     Promise<List<Map<String, Object>>> done = Promise.promise();
     List<Map<String, Object>> answers = new ArrayList<>();
@@ -220,7 +220,7 @@ public final class TestProtocols {
     }
   }
 
-  /** Sends many bytes as fast as the other side takes them, and then the end. */
+  /// Sends many bytes as fast as the other side takes them, and then the end.
   private static final class Pattern {
 
     private final Stream stream;

@@ -1,5 +1,3 @@
-/**
- * Interoperation with js-libp2p: its nodes run as processes, from packages that npm installs by the
- * lock files in {@code src/test/interoperability/js}.
- */
+/// Interoperation with js-libp2p: its nodes run as processes, from packages that npm installs by
+/// the lock files in `src/test/interoperability/js`.
 package dev.parley.libp2p.interop;

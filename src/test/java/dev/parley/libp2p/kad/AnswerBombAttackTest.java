@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Answers that are too large, too many, too slow, or endless. */
+/// Answers that are too large, too many, too slow, or endless.
 @Tag("slow")
 class AnswerBombAttackTest {
 
@@ -137,7 +137,7 @@ class AnswerBombAttackTest {
     return peers;
   }
 
-  /** The victim asks the bomber, because it says that it is a server. */
+  /// The victim asks the bomber, because it says that it is a server.
   private void meet() {
     cluster.await(victim.host().connect(mallory.address()));
     cluster.run(12_000);

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Sixty long-lived peers of one network, which tell of each other only, surround a node. */
+/// Sixty long-lived peers of one network, which tell of each other only, surround a node.
 @Tag("slow")
 class EclipseAttackTest {
 

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Real hosts in a simulated network, all of them in Kademlia; the first is everybody's seed. */
+/// Real hosts in a simulated network, all of them in Kademlia; the first is everybody's seed.
 final class KadNetwork {
 
   static final int K = Kademlia.K;
@@ -24,13 +24,13 @@ final class KadNetwork {
     cluster.onStart(node -> nodes.put(node.peerId(), Kademlia.start(node.host(), options)));
   }
 
-  /** For the nodes that start from now on. */
+  /// For the nodes that start from now on.
   KadNetwork with(KademliaOptions options) {
     this.options = options;
     return this;
   }
 
-  /** Starts nodes that enter through the first one, and waits until they have. */
+  /// Starts nodes that enter through the first one, and waits until they have.
   KadNetwork start(int count) {
     int before = cluster.size();
     cluster.start(count);
@@ -42,7 +42,7 @@ final class KadNetwork {
     return this;
   }
 
-  /** Starts a host that has no part in Kademlia, but what a test makes of it. */
+  /// Starts a host that has no part in Kademlia, but what a test makes of it.
   SimSwarm.Node startStranger() {
     KademliaOptions elsewhere =
         KademliaOptions.DEFAULT.withProtocol("/elsewhere").withMode(KademliaMode.CLIENT);
@@ -68,7 +68,7 @@ final class KadNetwork {
     return nodes.get(node.peerId());
   }
 
-  /** Every node looks around once, all at the same time. */
+  /// Every node looks around once, all at the same time.
   KadNetwork refresh() {
     List<Future<Void>> refreshes = new ArrayList<>();
     cluster.up().forEach(node -> refreshes.add(kad(node).refresh()));
@@ -76,12 +76,12 @@ final class KadNetwork {
     return this;
   }
 
-  /** The peers that a node's lookup finds. */
+  /// The peers that a node's lookup finds.
   List<PeerId> find(SimSwarm.Node from, byte[] name) {
     return cluster.await(kad(from).closest(name)).stream().map(PeerAddresses::peer).toList();
   }
 
-  /** The truth: the closest k of those that are up, without the one who asks. */
+  /// The truth: the closest k of those that are up, without the one who asks.
   List<PeerId> nearest(SimSwarm.Node from, byte[] name) {
     KademliaKey target = KademliaKey.of(name);
     return cluster.up().stream()

@@ -14,7 +14,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Messages, mutated at random. */
+/// Messages, mutated at random.
 @Tag("slow")
 class KademliaMessageFuzzTest {
 

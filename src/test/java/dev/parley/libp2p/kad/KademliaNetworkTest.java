@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Networks of real hosts in virtual time. */
+/// Networks of real hosts in virtual time.
 @Tag("slow")
 @Order(1)
 class KademliaNetworkTest {

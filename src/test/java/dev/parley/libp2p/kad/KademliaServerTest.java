@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a node answers. */
+/// What a node answers.
 @Tag("slow")
 class KademliaServerTest {
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** A proven peer that speaks Kademlia and answers what it likes. */
+/// A proven peer that speaks Kademlia and answers what it likes.
 final class Liar {
 
   private static final String PROTOCOL = KademliaOptions.DEFAULT.protocol();
@@ -23,7 +23,7 @@ final class Liar {
     this.node = node;
   }
 
-  /** Answers each request with the bytes of a message. */
+  /// Answers each request with the bytes of a message.
   static Liar answering(SimSwarm.Node node, Function<KademliaMessage, byte[]> answer) {
     Liar liar = new Liar(node);
     node.host()
@@ -41,7 +41,7 @@ final class Liar {
     stream.endHandler(_ -> stream.end());
   }
 
-  /** Does with each stream and request whatever it likes. */
+  /// Does with each stream and request whatever it likes.
   static Liar doing(SimSwarm.Node node, BiConsumer<Stream, KademliaMessage> act) {
     Liar liar = new Liar(node);
     node.host()

@@ -9,7 +9,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Frames that are too long, cut off, or no messages: each costs its sender the stream. */
+/// Frames that are too long, cut off, or no messages: each costs its sender the stream.
 class MalformedFrameAttackTest {
 
   private final SimSwarm cluster = new SimSwarm(12);
@@ -18,7 +18,7 @@ class MalformedFrameAttackTest {
   private final SimSwarm.Node mallory = network.startStranger();
   private final RequestStream attack = RequestStream.open(cluster, mallory, victim);
 
-  /** Whatever happened, others are answered. */
+  /// Whatever happened, others are answered.
   @AfterEach
   void the_victim_answers_others() {
     RequestStream questions = RequestStream.open(cluster, cluster.node(2), victim);

@@ -2,9 +2,7 @@ package dev.parley.libp2p.kad;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-/**
- * Kademlia's messages under Jazzer; see {@link dev.parley.protocol.DecoderFuzz} for how to run it.
- */
+/// Kademlia's messages under Jazzer; see [dev.parley.protocol.DecoderFuzz] for how to run it.
 class MessageFuzz {
 
   @FuzzTest(maxDuration = "60s")

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A proven peer sends others where they should not go: home, or into their own network. */
+/// A proven peer sends others where they should not go: home, or into their own network.
 class MisleadingAnswerAttackTest {
 
   private final SimSwarm cluster =
@@ -18,7 +18,7 @@ class MisleadingAnswerAttackTest {
   private final SimSwarm.Node inside = network.startStranger();
   private Liar liar;
 
-  /** The machine inside stands in a private network. */
+  /// The machine inside stands in a private network.
   private static String address(int index) {
     return index == 5 ? "192.168.0.9" : (20 + index) + ".7." + index + ".1";
   }

@@ -4,7 +4,7 @@ import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.Random;
 
-/** Creates peer ids and addresses from numbers. */
+/// Creates peer ids and addresses from numbers.
 final class NumberedPeers {
 
   private NumberedPeers() {}
@@ -17,7 +17,7 @@ final class NumberedPeers {
     return PeerId.of(multihash);
   }
 
-  /** A peer whose key shares at least so many bits with a target: found by trying. */
+  /// A peer whose key shares at least so many bits with a target: found by trying.
   static PeerId near(KademliaKey target, int sharedBits, Random random) {
     PeerId peer = random(random);
     while (target.sharedPrefix(KademliaKey.of(peer)) < sharedBits) {
@@ -30,7 +30,7 @@ final class NumberedPeers {
     return Multiaddr.parse("/ip4/" + ip + "/tcp/" + port);
   }
 
-  /** A public address, another /16 for each number below 10,000. */
+  /// A public address, another /16 for each number below 10,000.
   static Multiaddr everywhere(int number) {
     return tcp((20 + number % 40) + "." + (number / 40 % 250) + "." + number / 10_000 + ".7", 4001);
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Peers send all but the last byte of long messages, on many streams. */
+/// Peers send all but the last byte of long messages, on many streams.
 class PartialMessageAttackTest {
 
   private final SimSwarm cluster = new SimSwarm(12);

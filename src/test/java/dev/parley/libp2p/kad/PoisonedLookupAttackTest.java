@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Peers that answer with peers who are not there, not theirs, or all the same. */
+/// Peers that answer with peers who are not there, not theirs, or all the same.
 @Tag("slow")
 class PoisonedLookupAttackTest {
 
@@ -113,7 +113,7 @@ class PoisonedLookupAttackTest {
     return known.subList(0, Math.min(20, known.size()));
   }
 
-  /** Peers near the target that nobody can reach. */
+  /// Peers near the target that nobody can reach.
   private List<PeerAddresses> phantoms(int count) {
     List<PeerAddresses> phantoms = new ArrayList<>();
     for (int i = 0; i < count; i++) {

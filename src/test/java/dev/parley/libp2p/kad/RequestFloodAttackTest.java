@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Peers that ask and ask: on one stream, on many, under many names, without reading. */
+/// Peers that ask and ask: on one stream, on many, under many names, without reading.
 @Tag("slow")
 class RequestFloodAttackTest {
 

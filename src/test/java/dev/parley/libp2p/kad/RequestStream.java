@@ -8,7 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A stream on which a test asks by hand. */
+/// A stream on which a test asks by hand.
 final class RequestStream {
 
   final Stream stream;

@@ -64,7 +64,7 @@ class RoutingTableTest {
     }
   }
 
-  /** The contact that has to go for a newcomer: of a full bucket the one that fails longest. */
+  /// The contact that has to go for a newcomer: of a full bucket the one that fails longest.
   private static TableEntry evicted(
       KademliaKey self, Map<PeerId, TableEntry> model, TableEntry newcomer) {
     List<TableEntry> bucket = new ArrayList<>(model.values());

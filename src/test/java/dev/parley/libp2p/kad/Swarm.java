@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-/** Peers without a network: each has a table and answers out of it, some time later. */
+/// Peers without a network: each has a table and answers out of it, some time later.
 final class Swarm {
 
   static final int K = Kademlia.K;
@@ -55,7 +55,7 @@ final class Swarm {
     addresses.put(peer, address);
   }
 
-  /** A peer that answers whatever it likes. */
+  /// A peer that answers whatever it likes.
   PeerId addLiar(PeerId liar, Multiaddr address, Function<byte[], List<PeerAddresses>> says) {
     addresses.put(liar, address);
     liars.put(liar, says);
@@ -75,14 +75,14 @@ final class Swarm {
     return tables.computeIfAbsent(peer, this::newTable);
   }
 
-  /** A peer knows its neighbours, and of those far away as many as have a place. */
+  /// A peer knows its neighbours, and of those far away as many as have a place.
   private RoutingTable newTable(PeerId peer) {
     RoutingTable table = new RoutingTable(KademliaKey.of(peer), K, IpLimits.DEFAULT);
     met.get(peer).forEach(contact -> table.add(contact, 0));
     return table;
   }
 
-  /** The truth: who is nearest among all that live. */
+  /// The truth: who is nearest among all that live.
   List<PeerId> nearest(byte[] name) {
     List<PeerId> alive = new ArrayList<>(peers);
     alive.removeAll(dead);
@@ -105,7 +105,7 @@ final class Swarm {
     return new Lookup(loop, options, NEIGHBOURHOODS, this::ask, name, () -> false);
   }
 
-  /** Runs a lookup until it ends. */
+  /// Runs a lookup until it ends.
   List<PeerId> run(Lookup lookup, List<TableEntry> known) {
     AtomicReference<List<Candidate>> found = new AtomicReference<>();
     lookup.run(known).onSuccess(found::set);

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A proven peer fills its answers with peers who are not there, are others, or are not its own. */
+/// A proven peer fills its answers with peers who are not there, are others, or are not its own.
 @Tag("slow")
 class TablePoisoningAttackTest {
 
@@ -18,7 +18,7 @@ class TablePoisoningAttackTest {
   private final KadNetwork network = new KadNetwork(cluster).start(30);
   private final SimSwarm.Node victim = cluster.node(1);
 
-  /** The 32nd machine, the second stranger, stands in a private network. */
+  /// The 32nd machine, the second stranger, stands in a private network.
   private static String address(int index) {
     return index == 31 ? "192.168.0.9" : (20 + index) + ".7." + index + ".1";
   }
@@ -117,7 +117,7 @@ class TablePoisoningAttackTest {
         .contains(mallory.peerId());
   }
 
-  /** Peers near to what is asked for, where nobody is. */
+  /// Peers near to what is asked for, where nobody is.
   private List<KademliaMessage.Peer> phantoms(byte[] name) {
     List<KademliaMessage.Peer> phantoms = new ArrayList<>();
     for (int i = 0; i < 20; i++) {

@@ -12,7 +12,7 @@ import org.bouncycastle.util.BigIntegers;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Peers with the library and peers without it must agree about everything. */
+/// Peers with the library and peers without it must agree about everything.
 @Tag("slow")
 class DerEcdsaTest {
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Keys that other hosts have and ours do not. */
+/// Keys that other hosts have and ours do not.
 @Tag("slow")
 class DerKeysTest {
 

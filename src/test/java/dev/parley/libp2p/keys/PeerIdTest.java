@@ -23,7 +23,7 @@ class PeerIdTest {
     assertThat(PeerId.parse(key.peerId().toString())).isEqualTo(key.peerId());
   }
 
-  /** The examples of the specification of peer ids, section "String representation". */
+  /// The examples of the specification of peer ids, section "String representation".
   @ParameterizedTest
   @CsvSource({
     "bafzbeie5745rpv2m6tjyuugywy4d5ewrqgqqhfnf445he3omzpjbx5xqxe,"

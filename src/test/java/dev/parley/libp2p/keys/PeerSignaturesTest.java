@@ -87,7 +87,7 @@ class PeerSignaturesTest {
     assertThat(PublicKey.of(KeyType.SECP256K1, noPoint).verify(MESSAGE, signature)).isFalse();
   }
 
-  /** With such a key a signature of R = 1, S = 0 fits one message in eight, or every one. */
+  /// With such a key a signature of R = 1, S = 0 fits one message in eight, or every one.
   @ParameterizedTest
   @ValueSource(
       strings = {

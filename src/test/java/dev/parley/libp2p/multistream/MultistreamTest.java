@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Two sides agree as multistream-select 1.0 says, in as few packets as can be. */
+/// Two sides agree as multistream-select 1.0 says, in as few packets as can be.
 class MultistreamTest {
 
   private static final long TIMEOUT = 10_000;

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A peer that cannot negotiate, or does not want to, costs a stream and a few bytes. */
+/// A peer that cannot negotiate, or does not want to, costs a stream and a few bytes.
 class NegotiationAttackTest {
 
   private static final long TIMEOUT = 10_000;
 
   private final LinkPair pair = new LinkPair();
 
-  /** Lengths of 0, 1025 and 16383, one with three bytes, one that never ends, a needless byte. */
+  /// Lengths of 0, 1025 and 16383, one with three bytes, one that never ends, a needless byte.
   @ParameterizedTest
   @ValueSource(strings = {"00", "8108", "ff7f", "808001", "ffffffffffffffffffff01", "8500"})
   void a_length_out_of_bounds_is_refused_before_anything_is_kept(String length) {

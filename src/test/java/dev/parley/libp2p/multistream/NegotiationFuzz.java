@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.util.Random;
 
-/**
- * Messages of the negotiation under Jazzer; see {@link dev.parley.protocol.DecoderFuzz} for how to
- * run it.
- */
+/// Messages of the negotiation under Jazzer; see [dev.parley.protocol.DecoderFuzz] for how to run
+/// it.
 class NegotiationFuzz {
 
   @FuzzTest(maxDuration = "60s")

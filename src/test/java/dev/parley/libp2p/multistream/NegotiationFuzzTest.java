@@ -10,7 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Any bytes are messages or refused, however they are cut. */
+/// Any bytes are messages or refused, however they are cut.
 @Tag("slow")
 class NegotiationFuzzTest {
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
-/** Dials for a test, and blocks. */
+/// Dials for a test, and blocks.
 record Dials(VertxLoop loop, Map<String, String> environment, SSLContext tls, long timeoutMillis) {
 
   static Dials on(Vertx vertx, SSLContext tls) {
@@ -28,7 +28,7 @@ record Dials(VertxLoop loop, Map<String, String> environment, SSLContext tls, lo
     return new Dials(loop, environment, tls, millis);
   }
 
-  /** Dials a URL or a multiaddress, and uses the link on the loop. */
+  /// Dials a URL or a multiaddress, and uses the link on the loop.
   <T> T use(String address, Function<RawConnection, Future<T>> use) {
     Promise<T> done = Promise.promise();
     SocketTransports transports = new SocketTransports(loop, environment, () -> tls);

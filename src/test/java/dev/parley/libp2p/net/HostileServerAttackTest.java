@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Anybody can make a node dial a WebSocket server of theirs. */
+/// Anybody can make a node dial a WebSocket server of theirs.
 class HostileServerAttackTest {
 
   private static final Vertx VERTX = Vertx.vertx();
@@ -34,7 +34,7 @@ class HostileServerAttackTest {
     await(VERTX.close());
   }
 
-  /** Starts a server and returns its URL. The attack gets the headers of a correct answer. */
+  /// Starts a server and returns its URL. The attack gets the headers of a correct answer.
   private String server(BiConsumer<NetSocket, String> attack) {
     return "http://127.0.0.1:"
         + await(
@@ -62,7 +62,7 @@ class HostileServerAttackTest {
         WebSocketListener.acceptHeader(key));
   }
 
-  /** A server that accepts, and sends frames in the same packet. */
+  /// A server that accepts, and sends frames in the same packet.
   private String sending(String hex) {
     byte[] frames = HexFormat.of().parseHex(hex);
     return server((socket, head) -> socket.write(Buffer.buffer(head + "\r\n").appendBytes(frames)));

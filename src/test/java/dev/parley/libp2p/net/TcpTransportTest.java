@@ -195,7 +195,7 @@ class TcpTransportTest {
     assertThat(await(drained)).isFalse();
   }
 
-  /** Writes until the link has been full for a while. */
+  /// Writes until the link has been full for a while.
   private void fill(RawConnection link, long sent, CompletableFuture<Long> total) {
     long more = sent;
     while (!link.isFull()) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Dials a WebSocket server of Vert.x: with TLS, through a proxy, and in vain. */
+/// Dials a WebSocket server of Vert.x: with TLS, through a proxy, and in vain.
 @Tag("slow")
 class WebSocketDialTest {
 
@@ -76,7 +76,7 @@ class WebSocketDialTest {
         .actualPort();
   }
 
-  /** Answers the first frame with what it saw of the request. A number as path is a status. */
+  /// Answers the first frame with what it saw of the request. A number as path is a status.
   private static void answer(HttpServerRequest request) {
     if (request.path().matches("/\\d+/")) {
       int status = Integer.parseInt(request.path().replace("/", ""));

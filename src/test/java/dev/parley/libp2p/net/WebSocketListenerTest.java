@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Connections move from an HTTP server to the loop of a host. */
+/// Connections move from an HTTP server to the loop of a host.
 @ExtendWith(VertxExtension.class)
 class WebSocketListenerTest {
 

@@ -22,7 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.function.Consumer;
 
-/** A transport that listens for WebSockets with Netty's handshake, and dials as a host does. */
+/// A transport that listens for WebSockets with Netty's handshake, and dials as a host does.
 public final class WebSocketServerTransport implements Transport {
 
   private final VertxLoop loop;

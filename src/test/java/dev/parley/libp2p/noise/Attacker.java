@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 
-/** A peer that knows the handshake by heart and says in it whatever it wants. */
+/// A peer that knows the handshake by heart and says in it whatever it wants.
 final class Attacker {
 
   final PrivateKey identity = PrivateKey.generate(KeyType.SECP256K1, new Random(66));
   final X25519.Pair noiseKey = pair(67);
 
-  /** What arrived, without the lengths in front. */
+  /// What arrived, without the lengths in front.
   final List<byte[]> received = new ArrayList<>();
 
   boolean linkEnded;
@@ -41,7 +41,7 @@ final class Attacker {
         new SymmetricState(name, new Sha256(), ChaChaPoly.fastest()), own, ephemeral);
   }
 
-  /** Waits for message 1 and answers with a payload of its choice. */
+  /// Waits for message 1 and answers with a payload of its choice.
   void listen(TwoNodes nodes, byte[] payload) {
     XxPattern pattern = pattern(XxPattern.NAME, noiseKey, pair(68));
     nodes.run();
@@ -50,7 +50,7 @@ final class Attacker {
     nodes.run();
   }
 
-  /** Shakes hands as a dialler with a payload of its choice. */
+  /// Shakes hands as a dialler with a payload of its choice.
   void dial(TwoNodes nodes, byte[] payload) {
     XxPattern pattern = pattern(XxPattern.NAME, noiseKey, pair(69));
     send(pattern.writeFirst());

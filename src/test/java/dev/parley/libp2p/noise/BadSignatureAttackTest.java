@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A peer shows a key whose owner did not sign this peer's Noise key. */
+/// A peer shows a key whose owner did not sign this peer's Noise key.
 class BadSignatureAttackTest {
 
   private final TwoNodes nodes = new TwoNodes();
 
-  /** What the attacker says, having overheard the victim's own payload in another handshake. */
+  /// What the attacker says, having overheard the victim's own payload in another handshake.
   interface Forgery {
     byte[] payload(Attacker attacker, TwoNodes nodes);
   }

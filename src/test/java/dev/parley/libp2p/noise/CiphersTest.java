@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Nodes with the native library and nodes without it compute the same. */
+/// Nodes with the native library and nodes without it compute the same.
 class CiphersTest {
 
   private static final HexFormat HEX = HexFormat.of();
@@ -74,7 +74,7 @@ class CiphersTest {
     }
   }
 
-  /** RFC 7748, section 6.1. */
+  /// RFC 7748, section 6.1.
   @Test
   void two_keys_agree_as_the_standard_says() {
     byte[] alice = HEX.parseHex("77076d0a7318a57d3c16c17251b26645df4c2f87ebc0992ab177fba51db92c2a");

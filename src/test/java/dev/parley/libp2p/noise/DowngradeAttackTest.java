@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A peer, or somebody between, would like to talk under weaker conditions. */
+/// A peer, or somebody between, would like to talk under weaker conditions.
 class DowngradeAttackTest {
 
   private final TwoNodes nodes = new TwoNodes();

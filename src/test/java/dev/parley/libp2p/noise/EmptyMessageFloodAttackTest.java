@@ -10,7 +10,7 @@ import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import org.junit.jupiter.api.Test;
 
-/** Messages of nothing, as many as the line takes. */
+/// Messages of nothing, as many as the line takes.
 class EmptyMessageFloodAttackTest {
 
   private static final int MANY = 100_000;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Messages that are cut off, too long, too short, or changed on their way. */
+/// Messages that are cut off, too long, too short, or changed on their way.
 class FrameAttackTest {
 
   private final TwoNodes nodes = new TwoNodes();

@@ -4,10 +4,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.parley.base.MalformedException;
 import dev.parley.libp2p.Libp2pException;
 
-/**
- * Payloads of the handshake under Jazzer; see {@link dev.parley.protocol.DecoderFuzz} for how to
- * run it.
- */
+/// Payloads of the handshake under Jazzer; see [dev.parley.protocol.DecoderFuzz] for how to run it.
 class HandshakePayloadFuzz {
 
   private static final byte[] KEY = new byte[32];

@@ -11,10 +11,8 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/**
- * From a signature anybody can make another of the same text, by taking the order of the curve less
- * s. It satisfies the equation; whoever counts by signatures would count twice.
- */
+/// From a signature anybody can make another of the same text, by taking the order of the curve
+/// less s. It satisfies the equation; whoever counts by signatures would count twice.
 class HighSSignatureAttackTest {
 
   private static final BigInteger ORDER =

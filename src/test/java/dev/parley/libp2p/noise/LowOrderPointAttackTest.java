@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Points with which every secret gives zero: whoever sends one knows all the keys. */
+/// Points with which every secret gives zero: whoever sends one knows all the keys.
 class LowOrderPointAttackTest {
 
   private final TwoNodes nodes = new TwoNodes();
 
-  /** RFC 7748, section 7, and the same with what is above the field's order or ignored. */
+  /// RFC 7748, section 7, and the same with what is above the field's order or ignored.
   static Stream<byte[]> points() {
     return Stream.of(
             "0000000000000000000000000000000000000000000000000000000000000000",
@@ -81,7 +81,7 @@ class LowOrderPointAttackTest {
     assertThat(reason(listening)).isEqualTo(Reason.VIOLATION);
   }
 
-  /** Claims a point, and knows what every secret gives with it. */
+  /// Claims a point, and knows what every secret gives with it.
   private record Forged(byte[] publicKey) implements X25519.Pair {
 
     @Override

@@ -4,7 +4,7 @@ import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 
-/** A link without a network: a test hands in what arrives, and nothing that is written goes far. */
+/// A link without a network: a test hands in what arrives, and nothing that is written goes far.
 final class ManualLink implements Duplex {
 
   private Consumer<ByteBuf> reader;

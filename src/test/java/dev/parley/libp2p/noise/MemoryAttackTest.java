@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many links that do nothing, or stop in the middle, to hold as much memory as they can. */
+/// Many links that do nothing, or stop in the middle, to hold as much memory as they can.
 @Tag("slow")
 @OwnJvm("it measures the heap")
 class MemoryAttackTest {

@@ -16,7 +16,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever arrives is a handshake and sealed messages, or ends the link with a reason. */
+/// Whatever arrives is a handshake and sealed messages, or ends the link with a reason.
 @Tag("slow")
 class NoiseFuzzTest {
 

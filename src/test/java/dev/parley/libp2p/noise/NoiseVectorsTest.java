@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A whole handshake of the js implementation, byte for byte, by everything that may compute it. */
+/// A whole handshake of the js implementation, byte for byte, by everything that may compute it.
 class NoiseVectorsTest {
 
   private static final JsonNode VECTORS = read();

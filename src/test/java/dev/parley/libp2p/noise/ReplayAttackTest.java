@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Somebody wrote down what others said, and says it again. */
+/// Somebody wrote down what others said, and says it again.
 class ReplayAttackTest {
 
   private final TwoNodes nodes = new TwoNodes();
@@ -119,7 +119,7 @@ class ReplayAttackTest {
     assertThat(causes).hasSize(1);
   }
 
-  /** A dialler and a listener with somebody in the middle who holds back and repeats. */
+  /// A dialler and a listener with somebody in the middle who holds back and repeats.
   private static final class Replaying {
 
     private final TwoNodes nodes;

@@ -5,7 +5,7 @@ import dev.parley.libp2p.transport.ForwardingDuplex;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Predicate;
 
-/** Somebody on the line who sees what is written and decides whether it goes on. */
+/// Somebody on the line who sees what is written and decides whether it goes on.
 record Tap(Duplex duplex, Predicate<ByteBuf> passes) implements ForwardingDuplex {
 
   @Override

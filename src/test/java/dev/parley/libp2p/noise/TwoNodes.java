@@ -15,7 +15,7 @@ import dev.parley.libp2p.transport.Security.Secured;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Two machines with a link between them, and a host's Noise on each. */
+/// Two machines with a link between them, and a host's Noise on each.
 final class TwoNodes {
 
   static final long LONG_ENOUGH = 10_000;
@@ -28,7 +28,7 @@ final class TwoNodes {
   final Noise dialNoise = new Noise(dialKey, List.of("/yamux/1.0.0"), dialLoop);
   final Noise listenNoise = new Noise(listenKey, List.of("/yamux/1.0.0"), listenLoop);
 
-  /** The dialling end, and the one that was dialled. */
+  /// The dialling end, and the one that was dialled.
   RawConnection dialled;
 
   RawConnection accepted;
@@ -50,7 +50,7 @@ final class TwoNodes {
     time.run(LONG_ENOUGH);
   }
 
-  /** Shakes hands on both sides. */
+  /// Shakes hands on both sides.
   TwoNodes secured() {
     Future<Secured> dialling = dialNoise.secure(dialled, true, listenKey.peerId());
     Future<Secured> listening = listenNoise.secure(accepted, false, null);

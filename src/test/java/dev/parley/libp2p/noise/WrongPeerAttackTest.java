@@ -8,7 +8,7 @@ import dev.parley.libp2p.transport.Security.Secured;
 import io.vertx.core.Future;
 import org.junit.jupiter.api.Test;
 
-/** Somebody who can prove a key answers, but not the key that was dialled. */
+/// Somebody who can prove a key answers, but not the key that was dialled.
 class WrongPeerAttackTest {
 
   private final TwoNodes nodes = new TwoNodes();

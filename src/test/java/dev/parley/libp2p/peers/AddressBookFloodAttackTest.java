@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Somebody fills the address book with peers and addresses that do not exist. */
+/// Somebody fills the address book with peers and addresses that do not exist.
 class AddressBookFloodAttackTest {
 
   private static final int MAX_PEERS = 100;

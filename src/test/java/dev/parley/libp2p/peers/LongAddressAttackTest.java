@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Peers report addresses with as many and as long parts as possible, which the host keeps. */
+/// Peers report addresses with as many and as long parts as possible, which the host keeps.
 @OwnJvm("it measures the heap")
 @Tag("slow")
 class LongAddressAttackTest {

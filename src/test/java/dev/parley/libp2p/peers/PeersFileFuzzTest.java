@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a disk makes of the file: the lines that are whole are read, and nothing is thrown. */
+/// Whatever a disk makes of the file: the lines that are whole are read, and nothing is thrown.
 @Tag("slow")
 class PeersFileFuzzTest {
 

@@ -5,7 +5,7 @@ import dev.parley.libp2p.keys.PeerId;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 
-/** Names of peers that nobody has the keys of. */
+/// Names of peers that nobody has the keys of.
 public final class TestPeers {
 
   private TestPeers() {}
@@ -15,7 +15,7 @@ public final class TestPeers {
         ByteBuffer.allocate(34).put((byte) 0x12).put((byte) 32).putInt(number).array());
   }
 
-  /** A public address of its own for each number. */
+  /// A public address of its own for each number.
   public static Multiaddr address(int number) {
     int low = number & 0xffff;
     return Multiaddr.parse(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Any bytes are messages or refused, the same ones however they are cut. */
+/// Any bytes are messages or refused, the same ones however they are cut.
 @Tag("slow")
 class FramedStreamFuzzTest {
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Messages come out as they went in, however the stream between cuts them. */
+/// Messages come out as they went in, however the stream between cuts them.
 class FramedStreamTest {
 
   private final LinkPair pair = new LinkPair();

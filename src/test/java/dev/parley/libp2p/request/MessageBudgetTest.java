@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Messages in parts share their room, and the oldest makes way. */
+/// Messages in parts share their room, and the oldest makes way.
 class MessageBudgetTest {
 
   private static final int LENGTH = 100_000;
@@ -19,7 +19,7 @@ class MessageBudgetTest {
   private final MessageBudget shared = new MessageBudget(2 * LENGTH + LENGTH / 2);
   private final List<String> heard = new ArrayList<>();
 
-  /** A stream on which a message arrives, and its other end. */
+  /// A stream on which a message arrives, and its other end.
   private final class Arriving {
 
     final LinkPair pair = new LinkPair();

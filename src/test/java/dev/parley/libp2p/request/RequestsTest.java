@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Questions between two hosts are answered in their order, or fail with a reason, in time. */
+/// Questions between two hosts are answered in their order, or fail with a reason, in time.
 class RequestsTest {
 
   private static final String PROTOCOL = "/test/ask/1";

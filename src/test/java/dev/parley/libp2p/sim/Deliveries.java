@@ -6,7 +6,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/** Which message reached whom, and how long it took. */
+/// Which message reached whom, and how long it took.
 final class Deliveries {
 
   private final List<Sent> messages = new ArrayList<>();
@@ -26,7 +26,7 @@ final class Deliveries {
     }
   }
 
-  /** A new message that certain hosts should get; its number. */
+  /// A new message that certain hosts should get; its number.
   int published(long now, BitSet expected, int hosts) {
     messages.add(new Sent(now, expected, hosts));
     return messages.size() - 1;
@@ -45,19 +45,19 @@ final class Deliveries {
     return messages.size();
   }
 
-  /** How many came to the application of a host more than once. */
+  /// How many came to the application of a host more than once.
   int twice() {
     return twice;
   }
 
-  /** A host is gone: what was published since a moment is not expected there any more. */
+  /// A host is gone: what was published since a moment is not expected there any more.
   void excuse(int host, long since) {
     messages.stream()
         .filter(message -> message.at >= since && message.millis[host] < 0)
         .forEach(message -> message.expected.clear(host));
   }
 
-  /** Which part of what was expected has come. */
+  /// Which part of what was expected has come.
   double ratio() {
     long expected = 0;
     long came = 0;
@@ -73,7 +73,7 @@ final class Deliveries {
         .allMatch(message -> message.expected.stream().allMatch(host -> message.millis[host] >= 0));
   }
 
-  /** What of the deliveries was at least as fast, in milliseconds. */
+  /// What of the deliveries was at least as fast, in milliseconds.
   int percentile(double part) {
     int[] sorted =
         messages.stream()
@@ -86,7 +86,7 @@ final class Deliveries {
         : sorted[(int) Math.min(sorted.length - 1, sorted.length * part)];
   }
 
-  /** Those of a number of hosts that a condition holds for. */
+  /// Those of a number of hosts that a condition holds for.
   static BitSet those(int hosts, IntPredicate condition) {
     BitSet those = new BitSet(hosts);
     for (int i = 0; i < hosts; i++) {

@@ -5,7 +5,7 @@ import dev.parley.libp2p.transport.Duplex;
 import dev.parley.libp2p.transport.ForwardingDuplex;
 import dev.parley.libp2p.transport.RawConnection;
 
-/** Something on top of a link, with the addresses of the link. */
+/// Something on top of a link, with the addresses of the link.
 record DuplexLink(Duplex duplex, RawConnection link) implements RawConnection, ForwardingDuplex {
 
   @Override

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An attacker with many names and few addresses surrounds a host. */
+/// An attacker with many names and few addresses surrounds a host.
 @Tag("slow")
 class EclipseSimulationTest {
 
@@ -112,14 +112,14 @@ class EclipseSimulationTest {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Honest hosts live anywhere, sybils so many at each address of one small network. */
+  /// Honest hosts live anywhere, sybils so many at each address of one small network.
   private static String address(int index, int perAddress) {
     return index < HONEST
         ? SimSwarm.scattered(index)
         : "198.51.100." + (1 + (index - HONEST) / perAddress);
   }
 
-  /** Answers every question with random sybils, each said to be near. */
+  /// Answers every question with random sybils, each said to be near.
   private void lie(SimSwarm.Node node) {
     node.host()
         .handle(

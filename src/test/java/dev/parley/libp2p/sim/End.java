@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 
-/** One end of a link, and all that was heard there. */
+/// One end of a link, and all that was heard there.
 final class End {
 
   final RawConnection link;
@@ -44,7 +44,7 @@ final class End {
     return read.toString().equals(text);
   }
 
-  /** Whether the other side said that it is gone, in one way or another. */
+  /// Whether the other side said that it is gone, in one way or another.
   boolean isOver() {
     return ended + closed > 0;
   }

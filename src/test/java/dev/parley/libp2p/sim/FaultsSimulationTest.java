@@ -13,7 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever happened, hosts that know the same few seeds are one network again when it is over. */
+/// Whatever happened, hosts that know the same few seeds are one network again when it is over.
 @Tag("slow")
 class FaultsSimulationTest {
 

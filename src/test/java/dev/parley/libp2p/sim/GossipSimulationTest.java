@@ -34,10 +34,10 @@ class GossipSimulationTest {
   private static final GossipOptions OPTIONS =
       OptionsEditor.with(GossipOptions.ANONYMOUS, "mesh", GossipWorld.DEGREE_8);
 
-  /** Until every host has a mesh. */
+  /// Until every host has a mesh.
   private static final long WARM_UP_MILLIS = 10_000;
 
-  /** Until gossip has brought what the mesh did not. */
+  /// Until gossip has brought what the mesh did not.
   private static final long COOL_DOWN_MILLIS = 10_000;
 
   private static final IntPredicate EVERY_FIFTH = index -> index % 5 == 4;
@@ -145,7 +145,7 @@ class GossipSimulationTest {
     churn(3_600);
   }
 
-  /** Nobody looks for new peers: a host lives on those that it dialled and that dialled it. */
+  /// Nobody looks for new peers: a host lives on those that it dialled and that dialled it.
   private void churn(int seconds) {
     GossipWorld world = world(7, INTERNET, 150, 16);
     long[] settledSince = new long[cluster.size()];

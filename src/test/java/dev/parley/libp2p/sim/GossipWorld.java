@@ -20,12 +20,12 @@ import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** A cluster whose hosts are all in one topic, and what of it reaches whom. */
+/// A cluster whose hosts are all in one topic, and what of it reaches whom.
 final class GossipWorld {
 
   static final String TOPIC = "town-square";
 
-  /** D = 8, the other parameters around it as the specification has them around 6. */
+  /// D = 8, the other parameters around it as the specification has them around 6.
   static final MeshOptions DEGREE_8 = new MeshOptions(8, 6, 3, true, false);
 
   private static final byte VALID = 1;
@@ -47,9 +47,7 @@ final class GossipWorld {
     this(cluster, options, _ -> {});
   }
 
-  /**
-   * @param before what is started on each host before pubsub
-   */
+  /// @param before what is started on each host before pubsub
   GossipWorld(SimSwarm cluster, GossipOptions options, Consumer<SimSwarm.Node> before) {
     this.cluster =
         cluster.onStart(node -> {
@@ -59,19 +57,19 @@ final class GossipWorld {
     this.options = options;
   }
 
-  /** What stands between pubsub and the host. */
+  /// What stands between pubsub and the host.
   GossipWorld withSeam(UnaryOperator<Host> seam) {
     this.seam = seam;
     return this;
   }
 
-  /** Hosts that take everything and pass nothing on. */
+  /// Hosts that take everything and pass nothing on.
   GossipWorld withSilent(IntPredicate silent) {
     this.silent = silent;
     return this;
   }
 
-  /** Hosts that find everything valid. */
+  /// Hosts that find everything valid.
   GossipWorld withLying(IntPredicate lying) {
     this.lying = lying;
     return this;
@@ -119,12 +117,12 @@ final class GossipWorld {
     }
   }
 
-  /** Publishes what every honest host should get. */
+  /// Publishes what every honest host should get.
   void publish(int from, int size) {
     publish(from, size, _ -> true);
   }
 
-  /** Publishes what only some hosts can get. */
+  /// Publishes what only some hosts can get.
   void publish(int from, int size, IntPredicate reachable) {
     BitSet expected =
         Deliveries.those(
@@ -143,12 +141,12 @@ final class GossipWorld {
     return Buffer.buffer(size).appendByte(kind).appendInt(number).appendBytes(filling);
   }
 
-  /** Whether a host is up and neither silent nor lying. */
+  /// Whether a host is up and neither silent nor lying.
   boolean isHonest(int index) {
     return cluster.node(index).isUp() && !silent.test(index) && !lying.test(index);
   }
 
-  /** A random honest host. */
+  /// A random honest host.
   int anyone() {
     while (true) {
       int index = cluster.random().nextInt(cluster.size());
@@ -158,7 +156,7 @@ final class GossipWorld {
     }
   }
 
-  /** Publishes from anywhere, evenly over a time, and lets it pass. */
+  /// Publishes from anywhere, evenly over a time, and lets it pass.
   void chatter(int messages, int size, long millis) {
     for (int i = 0; i < messages; i++) {
       publish(anyone(), size);
@@ -166,7 +164,7 @@ final class GossipWorld {
     }
   }
 
-  /** Begins to count anew. */
+  /// Begins to count anew.
   void forgetDeliveries() {
     forgotten += deliveries.count();
     copiesBefore = copies();
@@ -197,7 +195,7 @@ final class GossipWorld {
     return pubSubs.get(index);
   }
 
-  /** One line with what was measured. */
+  /// One line with what was measured.
   String figures(String name) {
     double copies = (double) (copies() - copiesBefore) / cluster.up().size();
     return String.format(

@@ -44,7 +44,7 @@ class KademliaSimulationTest {
     discovery(HOSTS, ConnectionLimits.DEFAULT);
   }
 
-  /** Nobody keeps more than a few of the connections that lookups open. */
+  /// Nobody keeps more than a few of the connections that lookups open.
   @Test
   @Tag("release")
   void a_thousand_hosts_with_few_connections_find_each_other_through_one() {

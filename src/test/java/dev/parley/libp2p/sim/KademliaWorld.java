@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/** A cluster whose hosts find each other by Kademlia, and how well they do. */
+/// A cluster whose hosts find each other by Kademlia, and how well they do.
 final class KademliaWorld {
 
   private static final int K = 20;
@@ -39,12 +39,12 @@ final class KademliaWorld {
     return nodes.get(index);
   }
 
-  /** Everybody enters through the first host, one after the other. */
+  /// Everybody enters through the first host, one after the other.
   void enterThroughTheFirst(long pauseMillis) {
     enterThroughTheFirst(1, pauseMillis);
   }
 
-  /** All from a number on enter through the first host. */
+  /// All from a number on enter through the first host.
   void enterThroughTheFirst(int from, long pauseMillis) {
     List<Future<Void>> entered = new ArrayList<>();
     for (int i = from; i < cluster.size(); i++) {
@@ -54,14 +54,12 @@ final class KademliaWorld {
     cluster.until("all have entered", 300_000, () -> entered.stream().allMatch(Future::succeeded));
   }
 
-  /** Which part of the k nearest peers to random names random hosts find. */
+  /// Which part of the k nearest peers to random names random hosts find.
   double recall(int lookups) {
     return recall(lookups, K, 0);
   }
 
-  /**
-   * Which part of so many of the nearest honest peers is found, asked by hosts from a number on.
-   */
+  /// Which part of so many of the nearest honest peers is found, asked by hosts from a number on.
   double recall(int lookups, int nearest, int firstAsking) {
     long found = 0;
     long there = 0;
@@ -80,12 +78,12 @@ final class KademliaWorld {
     return (double) found / there;
   }
 
-  /** Which part of random peers random hosts find, and connect to. */
+  /// Which part of random peers random hosts find, and connect to.
   double found(int lookups) {
     return found(lookups, 0);
   }
 
-  /** The same, asked by hosts from a number on. */
+  /// The same, asked by hosts from a number on.
   double found(int lookups, int firstAsking) {
     int found = 0;
     for (int i = 0; i < lookups; i++) {
@@ -108,7 +106,7 @@ final class KademliaWorld {
     return some.get(cluster.random().nextInt(some.size()));
   }
 
-  /** The hosts that are up and take part honestly. */
+  /// The hosts that are up and take part honestly.
   private List<SimSwarm.Node> members() {
     return cluster.up().stream().filter(node -> nodes.containsKey(node.index())).toList();
   }

@@ -17,10 +17,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Other transports with something on each of their links, and what it gives in its place. */
+/// Other transports with something on each of their links, and what it gives in its place.
 record LayeredWiring(Wiring wiring, Layer layer) implements Wiring {
 
-  /** What is on a link. */
+  /// What is on a link.
   interface Layer {
 
     Future<Duplex> dialled(RawConnection link);
@@ -28,7 +28,7 @@ record LayeredWiring(Wiring wiring, Layer layer) implements Wiring {
     void accepted(RawConnection link, Consumer<Duplex> ready);
   }
 
-  /** A handshake on each link, and the sealed channel in its place. */
+  /// A handshake on each link, and the sealed channel in its place.
   static Wiring sealed(Wiring wiring) {
     Noise noise =
         wiring.on(() -> {
@@ -38,7 +38,7 @@ record LayeredWiring(Wiring wiring, Layer layer) implements Wiring {
     return new LayeredWiring(wiring, new Sealing(noise));
   }
 
-  /** A session on each link, and a stream of it in its place. */
+  /// A session on each link, and a stream of it in its place.
   static Wiring muxed(Wiring wiring) {
     return new LayeredWiring(wiring, new Muxing(wiring.loop()));
   }

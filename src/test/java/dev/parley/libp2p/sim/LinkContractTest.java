@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What every link does, whatever network it belongs to. */
+/// What every link does, whatever network it belongs to.
 @Tag("slow")
 class LinkContractTest {
 
-  /** More than the buffers of two sockets take. */
+  /// More than the buffers of two sockets take.
   private static final int MUCH = 12 << 20;
 
   static Stream<Named<Supplier<Wiring>>> networks() {

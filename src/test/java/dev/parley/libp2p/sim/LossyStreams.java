@@ -14,10 +14,8 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Random;
 
-/**
- * A host whose outbound streams lose whole frames, which no TCP would do. The first write of a
- * stream arrives: without it the two sides would never know of each other.
- */
+/// A host whose outbound streams lose whole frames, which no TCP would do. The first write of a
+/// stream arrives: without it the two sides would never know of each other.
 final class LossyStreams {
 
   private double loss;
@@ -29,12 +27,12 @@ final class LossyStreams {
     this.random = random;
   }
 
-  /** From now on. */
+  /// From now on.
   void loss(double loss) {
     this.loss = loss;
   }
 
-  /** How many frames were lost. */
+  /// How many frames were lost.
   long dropped() {
     return dropped;
   }
@@ -89,7 +87,7 @@ final class LossyStreams {
     return left;
   }
 
-  /** Changes what a method returned. */
+  /// Changes what a method returned.
   private interface Change {
     Object apply(Method method, Object result);
   }

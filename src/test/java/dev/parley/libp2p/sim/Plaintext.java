@@ -18,16 +18,15 @@ import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A handshake that proves nothing and hides nothing: each side names its key and is believed. It is
- * for simulations only, where thousands of connections would spend their time on elliptic curves.
- */
+/// A handshake that proves nothing and hides nothing: each side names its key and is believed. It
+/// is for simulations only, where thousands of connections would spend their time on elliptic
+/// curves.
 public final class Plaintext implements Security {
 
   private static final int ID = 1;
   private static final int KEY = 2;
 
-  /** Not in the specification: the muxers, so that they need no negotiation, as with Noise. */
+  /// Not in the specification: the muxers, so that they need no negotiation, as with Noise.
   private static final int MUXER = 100;
 
   private static final int MAX_MUXERS = 16;

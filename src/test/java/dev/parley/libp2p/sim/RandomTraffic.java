@@ -5,10 +5,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Random;
 
-/** Writes a running number of bytes, and reads them with pauses, in parts, by changing readers. */
+/// Writes a running number of bytes, and reads them with pauses, in parts, by changing readers.
 final class RandomTraffic {
 
-  /** A connection is aborted if its reader leaves much more than one Noise message unread. */
+  /// A connection is aborted if its reader leaves much more than one Noise message unread.
   private static final int MAX_LEFT = 64 << 10;
 
   private final Duplex from;

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 
-/** A channel sealed by Noise does what a link does, on links of every kind. */
+/// A channel sealed by Noise does what a link does, on links of every kind.
 @Tag("slow")
 class SealedChannelContractTest extends LinkContractTest {
 

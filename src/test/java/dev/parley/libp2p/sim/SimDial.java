@@ -8,10 +8,10 @@ import dev.parley.libp2p.transport.RawConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 
-/** One attempt to open a link: a question, an answer, and both again if they are lost. */
+/// One attempt to open a link: a question, an answer, and both again if they are lost.
 final class SimDial {
 
-  /** As TCP waits before it asks again, for the first time. */
+  /// As TCP waits before it asks again, for the first time.
   private static final long FIRST_RETRY_MILLIS = 1_000;
 
   private final SimNetwork network;

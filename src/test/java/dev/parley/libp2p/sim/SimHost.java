@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** A machine that is on: its ports, its links and its line to the network. */
+/// A machine that is on: its ports, its links and its line to the network.
 final class SimHost {
 
   private static final int FIRST_EPHEMERAL_PORT = 32_768;
@@ -25,7 +25,7 @@ final class SimHost {
   private long lineFreeAtMicros;
   private boolean off;
 
-  /** Who takes the links that arrive at a port, and where. */
+  /// Who takes the links that arrive at a port, and where.
   record Listening(Loop loop, Consumer<RawConnection> accepted) {}
 
   SimHost(String ip) {
@@ -60,7 +60,7 @@ final class SimHost {
     return Multiaddr.parse((ip.indexOf(':') < 0 ? "/ip4/" : "/ip6/") + ip + "/tcp/" + port);
   }
 
-  /** A port that nobody listens on. */
+  /// A port that nobody listens on.
   int freePort() {
     do {
       nextPort = nextPort == LAST_EPHEMERAL_PORT ? FIRST_EPHEMERAL_PORT : nextPort + 1;
@@ -68,7 +68,7 @@ final class SimHost {
     return nextPort;
   }
 
-  /** False if somebody else listens there. */
+  /// False if somebody else listens there.
   boolean listen(int port, Listening listening) {
     return listeners.putIfAbsent(port, listening) == null;
   }
@@ -93,7 +93,7 @@ final class SimHost {
     return links.size();
   }
 
-  /** When the last of so many bytes has left, in milliseconds from now. */
+  /// When the last of so many bytes has left, in milliseconds from now.
   long sendingTakes(int bytes, long bytesPerSecond, long now) {
     if (bytesPerSecond == 0) {
       return 0;

@@ -8,7 +8,7 @@ import dev.parley.libp2p.transport.RawConnection;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 
-/** One end of a simulated TCP connection. */
+/// One end of a simulated TCP connection.
 final class SimLink implements RawConnection {
 
   private final SimNetwork network;
@@ -43,7 +43,7 @@ final class SimLink implements RawConnection {
     this.inbox = new SimReceiveBuffer(this);
   }
 
-  /** Connects the two ends; each knows the way to the other. */
+  /// Connects the two ends; each knows the way to the other.
   void join(SimLink other, long latency) {
     this.other = other;
     this.latency = latency;
@@ -124,7 +124,7 @@ final class SimLink implements RawConnection {
     }
   }
 
-  /** Keeps sending what was written before the close, as long as the other side takes some. */
+  /// Keeps sending what was written before the close, as long as the other side takes some.
   private void linger(long sentBefore) {
     loop.schedule(
         network.options().giveUpMillis(),
@@ -150,7 +150,7 @@ final class SimLink implements RawConnection {
     return closed;
   }
 
-  /** Whether the end is gone without having said goodbye. */
+  /// Whether the end is gone without having said goodbye.
   boolean isBroken() {
     return machine.isOff() || closed && cause != null;
   }
@@ -159,7 +159,7 @@ final class SimLink implements RawConnection {
     loop.execute(task);
   }
 
-  /** Bytes came; after a close nobody is there for them, and the sender hears so. */
+  /// Bytes came; after a close nobody is there for them, and the sender hears so.
   void received(ByteBuf bytes) {
     if (leaving) {
       consumed(bytes.readableBytes());
@@ -179,12 +179,12 @@ final class SimLink implements RawConnection {
     close(false, new Libp2pException(Reason.RESET, remoteAddress + " reset the link"));
   }
 
-  /** What was sent is not acknowledged, for too long. */
+  /// What was sent is not acknowledged, for too long.
   void timedOut() {
     close(false, new Libp2pException(Reason.UNREACHABLE, remoteAddress + " is silent"));
   }
 
-  /** The reader took bytes, so the sender may send more: told in batches, as TCP does. */
+  /// The reader took bytes, so the sender may send more: told in batches, as TCP does.
   void consumed(int count) {
     owedCredit += count;
     if (owedCredit < network.options().window() / 4) {
@@ -195,7 +195,7 @@ final class SimLink implements RawConnection {
     network.after(latency, () -> other.outbox.credit(credit));
   }
 
-  /** The last byte and the end behind it are on their way. */
+  /// The last byte and the end behind it are on their way.
   void sentEnd() {
     if (leaving || inbox.isEnded()) {
       close(true, cause);
@@ -208,7 +208,7 @@ final class SimLink implements RawConnection {
     }
   }
 
-  /** Closes at once, and tells the other side. */
+  /// Closes at once, and tells the other side.
   void abandon() {
     if (!closed) {
       outbox.reset();
@@ -216,7 +216,7 @@ final class SimLink implements RawConnection {
     }
   }
 
-  /** The machine is off. */
+  /// The machine is off.
   void vanish() {
     closed = true;
     leaving = true;

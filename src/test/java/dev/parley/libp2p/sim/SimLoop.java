@@ -4,7 +4,7 @@ import dev.parley.libp2p.Loop;
 import java.util.Random;
 import java.util.function.LongSupplier;
 
-/** The loop of one simulated host; all of them share one thread. */
+/// The loop of one simulated host; all of them share one thread.
 final class SimLoop implements Loop {
 
   private final VirtualTime time;
@@ -18,7 +18,7 @@ final class SimLoop implements Loop {
     this.ahead = ahead;
   }
 
-  /** The machine is off: nothing that was asked of the loop happens any more. */
+  /// The machine is off: nothing that was asked of the loop happens any more.
   void halt() {
     halted = true;
     time.sweep(this);

@@ -9,10 +9,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
-/**
- * A network of machines in memory that behaves as TCP does: late, lossy, divided or dead, but in
- * order. Everything in it follows from the seed of its time.
- */
+/// A network of machines in memory that behaves as TCP does: late, lossy, divided or dead, but in
+/// order. Everything in it follows from the seed of its time.
 public final class SimNetwork {
 
   private final VirtualTime time;
@@ -35,17 +33,15 @@ public final class SimNetwork {
     this.options = options;
   }
 
-  /**
-   * The network as the machine with this IP address sees it. After {@link #crash} it starts anew;
-   * several hosts may share a machine and its ports.
-   */
+  /// The network as the machine with this IP address sees it. After [#crash] it starts anew;
+  /// several hosts may share a machine and its ports.
   public Transport transport(Loop loop, String ip) {
     SimHost machine = machines.computeIfAbsent(ip, SimHost::new);
     machine.boot(loop);
     return new SimTransport(this, machine, loop);
   }
 
-  /** Changes what the network is like; the latency of open links stays. */
+  /// Changes what the network is like; the latency of open links stays.
   public void options(SimOptions options) {
     this.options = options;
   }
@@ -54,7 +50,7 @@ public final class SimNetwork {
     return options;
   }
 
-  /** Switches a machine off: its loops stop, its links vanish without a word. */
+  /// Switches a machine off: its loops stop, its links vanish without a word.
   public void crash(String ip) {
     SimHost machine = machines.remove(ip);
     if (machine != null) {
@@ -63,10 +59,8 @@ public final class SimNetwork {
     }
   }
 
-  /**
-   * Divides the network: nothing gets from one group to another. Machines that are in no group are
-   * together in one more.
-   */
+  /// Divides the network: nothing gets from one group to another. Machines that are in no group are
+  /// together in one more.
   @SafeVarargs
   public final void partition(Collection<String>... divided) {
     groups.clear();
@@ -78,13 +72,13 @@ public final class SimNetwork {
     trace.add("partition", divided.length, groups.size());
   }
 
-  /** Ends a partition; what was stalled by it goes on when its sender tries again. */
+  /// Ends a partition; what was stalled by it goes on when its sender tries again.
   public void heal() {
     groups.clear();
     trace.add("heal", 0, 0);
   }
 
-  /** Puts a machine where it can dial and not be dialled, as behind a home router. */
+  /// Puts a machine where it can dial and not be dialled, as behind a home router.
   public void shelter(String ip) {
     sheltered.add(ip);
   }
@@ -93,17 +87,17 @@ public final class SimNetwork {
     return trace;
   }
 
-  /** How many bytes have arrived. */
+  /// How many bytes have arrived.
   public long bytesDelivered() {
     return bytes;
   }
 
-  /** How many packets were lost, and sent again. */
+  /// How many packets were lost, and sent again.
   public long packetsLost() {
     return lost;
   }
 
-  /** How many ends of links are open on a machine. */
+  /// How many ends of links are open on a machine.
   public int openLinks(String ip) {
     SimHost machine = machines.get(ip);
     return machine == null ? 0 : machine.openLinks();
@@ -121,7 +115,7 @@ public final class SimNetwork {
     loop.schedule(millis, task);
   }
 
-  /** The machine that has this address now; null if it is off. */
+  /// The machine that has this address now; null if it is off.
   SimHost machine(String ip) {
     return machines.get(ip);
   }
@@ -145,7 +139,7 @@ public final class SimNetwork {
     return options.latency().millis(new Random(latencySeed ^ pair * 0x9e3779b97f4a7c15L));
   }
 
-  /** Whether chance takes the next packet. */
+  /// Whether chance takes the next packet.
   boolean loses() {
     boolean taken = options.loss() > 0 && random().nextDouble() < options.loss();
     lost += taken ? 1 : 0;

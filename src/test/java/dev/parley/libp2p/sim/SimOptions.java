@@ -1,16 +1,14 @@
 package dev.parley.libp2p.sim;
 
-/**
- * What a simulated network is like.
- *
- * @param latency how far apart two machines are
- * @param loss the chance that a packet is lost; the bytes in it and those behind it come one
- *     retransmission timeout later, or more if it is lost again
- * @param bytesPerSecond what one machine can send; 0 for as much as it likes
- * @param window how many bytes of one direction are under way or wait for a paused reader
- * @param giveUpMillis how long a sender that hears nothing goes on trying
- * @param shredded whether bytes arrive in pieces of random length, as they may with TCP
- */
+/// What a simulated network is like.
+///
+/// @param latency how far apart two machines are
+/// @param loss the chance that a packet is lost; the bytes in it and those behind it come one
+///   retransmission timeout later, or more if it is lost again
+/// @param bytesPerSecond what one machine can send; 0 for as much as it likes
+/// @param window how many bytes of one direction are under way or wait for a paused reader
+/// @param giveUpMillis how long a sender that hears nothing goes on trying
+/// @param shredded whether bytes arrive in pieces of random length, as they may with TCP
 public record SimOptions(
     Latency latency,
     double loss,

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
 
-/** What has arrived at one end of a link and is not read yet. */
+/// What has arrived at one end of a link and is not read yet.
 final class SimReceiveBuffer {
 
   private final SimLink link;

@@ -3,10 +3,10 @@ package dev.parley.libp2p.sim;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
-/** What was written at one end of a link and has not left it yet, because the window is full. */
+/// What was written at one end of a link and has not left it yet, because the window is full.
 final class SimSendBuffer {
 
-  /** Netty's own water marks, so that writers meet the same bounds as on a socket. */
+  /// Netty's own water marks, so that writers meet the same bounds as on a socket.
   private static final int HIGH_WATER = 64 << 10;
 
   private static final int LOW_WATER = 32 << 10;
@@ -54,7 +54,7 @@ final class SimSendBuffer {
     drainHandler = handler;
   }
 
-  /** Sends an end behind what waits; true if nothing does. */
+  /// Sends an end behind what waits; true if nothing does.
   boolean finish(SimLinkEnd farewell) {
     if (ended && farewell == SimLinkEnd.RESET) {
       wire.send(SimLinkEnd.RESET);
@@ -81,7 +81,7 @@ final class SimSendBuffer {
     }
   }
 
-  /** Throws away what waits and tells the other side. */
+  /// Throws away what waits and tells the other side.
   void reset() {
     discard();
     wire.send(SimLinkEnd.RESET);

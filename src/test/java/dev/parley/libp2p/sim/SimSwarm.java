@@ -24,13 +24,11 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
-/**
- * Many hosts in one thread, from one seed: {@code new Cluster(1).start(100)}. What is set before
- * {@link #start} holds for the hosts that start after it.
- */
+/// Many hosts in one thread, from one seed: `new Cluster(1).start(100)`. What is set before
+/// [#start] holds for the hosts that start after it.
 public final class SimSwarm {
 
-  /** How often a condition that is waited for is looked at. */
+  /// How often a condition that is waited for is looked at.
   private static final long LOOK_MILLIS = 10;
 
   private static final int FIRST_PORT = 4001;
@@ -46,7 +44,7 @@ public final class SimSwarm {
   private UnaryOperator<HostOptions> options = given -> given;
   private Consumer<Node> started = _ -> {};
 
-  /** A host and the machine it runs on; the host changes when the machine is restarted. */
+  /// A host and the machine it runs on; the host changes when the machine is restarted.
   public static final class Node {
 
     private final int index;
@@ -74,7 +72,7 @@ public final class SimSwarm {
       return key.peerId();
     }
 
-    /** The host; null while the machine is off. */
+    /// The host; null while the machine is off.
     public Host host() {
       return host;
     }
@@ -83,7 +81,7 @@ public final class SimSwarm {
       return host != null;
     }
 
-    /** Where it listens, with its name. */
+    /// Where it listens, with its name.
     public Multiaddr address() {
       return listening().withPeer(key.peerId());
     }
@@ -103,7 +101,7 @@ public final class SimSwarm {
     random = time.random();
   }
 
-  /** Real handshakes instead of plain ones: some milliseconds a connection. */
+  /// Real handshakes instead of plain ones: some milliseconds a connection.
   public SimSwarm withNoise() {
     security = (key, loop) -> new Noise(key, MUXERS, loop);
     return this;
@@ -119,7 +117,7 @@ public final class SimSwarm {
     return this;
   }
 
-  /** Which IP address the machine of a number has; scattered over the Internet by default. */
+  /// Which IP address the machine of a number has; scattered over the Internet by default.
   public SimSwarm withAddresses(IntFunction<String> addressing) {
     this.addressing = addressing;
     return this;
@@ -130,13 +128,13 @@ public final class SimSwarm {
     return this;
   }
 
-  /** Called with each host that has started, and started again: for the protocols on top. */
+  /// Called with each host that has started, and started again: for the protocols on top.
   public SimSwarm onStart(Consumer<Node> started) {
     this.started = started;
     return this;
   }
 
-  /** Starts hosts and waits until they listen. */
+  /// Starts hosts and waits until they listen.
   public SimSwarm start(int count) {
     for (int i = 0; i < count; i++) {
       int index = nodes.size();
@@ -148,7 +146,7 @@ public final class SimSwarm {
     return this;
   }
 
-  /** Hosts with the same IP address share a machine, and crash together. */
+  /// Hosts with the same IP address share a machine, and crash together.
   private int freePort(String ip) {
     return FIRST_PORT + (int) nodes.stream().filter(node -> node.ip.equals(ip)).count();
   }
@@ -161,13 +159,13 @@ public final class SimSwarm {
     started.accept(node);
   }
 
-  /** Switches the machine of a host off, without a word to anybody. */
+  /// Switches the machine of a host off, without a word to anybody.
   public void crash(Node node) {
     network.crash(node.ip);
     node.host = null;
   }
 
-  /** Switches it on again: the same key and address, and nothing else of what was before. */
+  /// Switches it on again: the same key and address, and nothing else of what was before.
   public void restart(Node node) {
     boot(node);
   }
@@ -204,15 +202,13 @@ public final class SimSwarm {
     return network.trace();
   }
 
-  /** Chance for the test itself, from the cluster's seed. */
+  /// Chance for the test itself, from the cluster's seed.
   public Random random() {
     return random;
   }
 
-  /**
-   * Connects the hosts as a random graph that hangs together, with so many connections a host on
-   * average, and waits until all are there.
-   */
+  /// Connects the hosts as a random graph that hangs together, with so many connections a host on
+  /// average, and waits until all are there.
   public SimSwarm connectRandomly(int degree) {
     List<Future<?>> dials = new ArrayList<>();
     List<Node> ring = new ArrayList<>(up());
@@ -240,13 +236,13 @@ public final class SimSwarm {
     return from.host.connect(to.address());
   }
 
-  /** Lets time pass. */
+  /// Lets time pass.
   public SimSwarm run(long millis) {
     time.run(millis);
     return this;
   }
 
-  /** Lets time pass until a condition holds, and fails with its description if it never does. */
+  /// Lets time pass until a condition holds, and fails with its description if it never does.
   public SimSwarm until(String what, long mostMillis, BooleanSupplier condition) {
     long end = time.now() + mostMillis;
     while (!condition.getAsBoolean()) {
@@ -258,7 +254,7 @@ public final class SimSwarm {
     return this;
   }
 
-  /** Lets time pass until a future completes, and gives its result. */
+  /// Lets time pass until a future completes, and gives its result.
   public <T> T await(Future<T> future) {
     while (!future.isComplete() && time.step()) {
       // Only as far as needed.
@@ -269,7 +265,7 @@ public final class SimSwarm {
     return future.result();
   }
 
-  /** No two of the first thousands share a /16, so nothing looks like one neighbourhood. */
+  /// No two of the first thousands share a /16, so nothing looks like one neighbourhood.
   static String scattered(int index) {
     int first = 20 + index % 70;
     int second = 1 + index / 70 % 250;

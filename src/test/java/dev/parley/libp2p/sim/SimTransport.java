@@ -11,7 +11,7 @@ import dev.parley.libp2p.transport.Transport;
 import io.vertx.core.Future;
 import java.util.function.Consumer;
 
-/** A machine's way into the network. */
+/// A machine's way into the network.
 final class SimTransport implements Transport {
 
   private final SimNetwork network;

@@ -6,7 +6,7 @@ import dev.parley.libp2p.transport.Transport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Two simulated machines. */
+/// Two simulated machines.
 final class SimulatedWiring implements Wiring {
 
   private static final long LONG_ENOUGH_MILLIS = 3_600_000;

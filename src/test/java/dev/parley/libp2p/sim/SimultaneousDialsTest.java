@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Everybody dials everybody at the same moment. */
+/// Everybody dials everybody at the same moment.
 @Tag("slow")
 class SimultaneousDialsTest {
 
@@ -37,7 +37,7 @@ class SimultaneousDialsTest {
         });
   }
 
-  /** Both ends must keep the same one of two connections, or a pair is left with none. */
+  /// Both ends must keep the same one of two connections, or a pair is left with none.
   @ParameterizedTest
   @ValueSource(longs = {4, 5})
   void streams_that_are_opened_meanwhile_survive(long seed) {

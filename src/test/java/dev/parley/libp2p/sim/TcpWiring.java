@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Real sockets on this machine. */
+/// Real sockets on this machine.
 final class TcpWiring implements Wiring {
 
   private static final long SETTLE_MILLIS = 50;

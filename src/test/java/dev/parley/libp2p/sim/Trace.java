@@ -2,10 +2,8 @@ package dev.parley.libp2p.sim;
 
 import java.util.function.Consumer;
 
-/**
- * What happened in a run, in order, as one number: two runs of a seed must end with the same. Tests
- * may add what they see themselves.
- */
+/// What happened in a run, in order, as one number: two runs of a seed must end with the same.
+/// Tests may add what they see themselves.
 public final class Trace {
 
   private static final long START = 0xcbf29ce484222325L;
@@ -20,12 +18,12 @@ public final class Trace {
     this.time = time;
   }
 
-  /** Hears of each event, in words: to see where two runs part. */
+  /// Hears of each event, in words: to see where two runs part.
   public void listener(Consumer<String> listener) {
     this.listener = listener;
   }
 
-  /** Adds an event: what it was, to whom, and how much. */
+  /// Adds an event: what it was, to whom, and how much.
   public void add(String what, long who, long amount) {
     mix(time.now());
     mix(what.hashCode());
@@ -41,7 +39,7 @@ public final class Trace {
     hash = Long.rotateLeft((hash ^ value) * FACTOR, 29);
   }
 
-  /** Equal for equal histories. */
+  /// Equal for equal histories.
   public long hash() {
     return hash;
   }

@@ -5,20 +5,18 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.LongSupplier;
 
-/**
- * Time that passes only when somebody runs it. Every task of every loop waits in one queue, ordered
- * by when it is due and then by when it was asked for, so a run depends on the seed alone. A task
- * that throws ends the run: a network with a broken host in it proves nothing.
- */
+/// Time that passes only when somebody runs it. Every task of every loop waits in one queue,
+/// ordered by when it is due and then by when it was asked for, so a run depends on the seed alone.
+/// A task that throws ends the run: a network with a broken host in it proves nothing.
 public final class VirtualTime {
 
-  /** Some moment for the wall clocks to start from. */
+  /// Some moment for the wall clocks to start from.
   private static final long WALL_CLOCK_START = 1_700_000_000_000L;
 
-  /** So many tasks at one moment wake each other forever. */
+  /// So many tasks at one moment wake each other forever.
   private static final int MOST_TASKS_AT_ONCE = 20_000_000;
 
-  /** Below this many, cancelled events are not worth a pass over the queue. */
+  /// Below this many, cancelled events are not worth a pass over the queue.
   private static final int FEW = 1_024;
 
   private final PriorityQueue<Event> queue = new PriorityQueue<>();
@@ -35,32 +33,32 @@ public final class VirtualTime {
     seeds = new Random(seed);
   }
 
-  /** A new loop, with its own source of chance. */
+  /// A new loop, with its own source of chance.
   public Loop loop() {
     return loop(() -> 0);
   }
 
-  /** A new loop on a machine whose clock is so many milliseconds ahead. */
+  /// A new loop on a machine whose clock is so many milliseconds ahead.
   public Loop loop(LongSupplier ahead) {
     return new SimLoop(this, random(), ahead);
   }
 
-  /** A new source of chance, for whoever shares this time without being a host. */
+  /// A new source of chance, for whoever shares this time without being a host.
   public Random random() {
     return new Random(seeds.nextLong());
   }
 
-  /** Milliseconds since the start. */
+  /// Milliseconds since the start.
   public long now() {
     return now;
   }
 
-  /** How many tasks have run. */
+  /// How many tasks have run.
   public long steps() {
     return steps;
   }
 
-  /** How many events wait, those included that were cancelled and not yet swept away. */
+  /// How many events wait, those included that were cancelled and not yet swept away.
   public int waiting() {
     return queue.size();
   }
@@ -69,7 +67,7 @@ public final class VirtualTime {
     return WALL_CLOCK_START + now;
   }
 
-  /** Lets time pass, doing everything that is due in it. */
+  /// Lets time pass, doing everything that is due in it.
   public void run(long millis) {
     checkMayRun();
     long end = now + millis;
@@ -79,7 +77,7 @@ public final class VirtualTime {
     moveTo(end);
   }
 
-  /** Does the next thing that is due, whenever that is; false if there is none. */
+  /// Does the next thing that is due, whenever that is; false if there is none.
   public boolean step() {
     checkMayRun();
     Event next = queue.poll();
@@ -138,7 +136,7 @@ public final class VirtualTime {
     return event;
   }
 
-  /** Forgets what the tasks of a halted loop hold on to. */
+  /// Forgets what the tasks of a halted loop hold on to.
   void sweep(SimLoop halted) {
     queue.removeIf(event -> event.loop == halted || event.task == null);
     cancelled = 0;
@@ -152,7 +150,7 @@ public final class VirtualTime {
     }
   }
 
-  /** A cancelled event stays in the queue until half of the queue are such. */
+  /// A cancelled event stays in the queue until half of the queue are such.
   private final class Event implements Comparable<Event>, Loop.Timer {
 
     private final SimLoop loop;

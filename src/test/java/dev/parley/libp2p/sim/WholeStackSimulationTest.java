@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Everything at once: Noise, yamux, identify, Kademlia and signed gossip, over a poor network. */
+/// Everything at once: Noise, yamux, identify, Kademlia and signed gossip, over a poor network.
 @Tag("slow")
 class WholeStackSimulationTest {
 
@@ -48,7 +48,7 @@ class WholeStackSimulationTest {
     return cluster.trace().toString();
   }
 
-  /** A fifth of the hosts is switched off and on again. */
+  /// A fifth of the hosts is switched off and on again.
   private static void churn(SimSwarm cluster, KademliaWorld kademlia) {
     cluster.nodes().stream().filter(node -> node.index() % 5 == 3).forEach(cluster::crash);
     cluster.run(30_000);

@@ -3,16 +3,16 @@ package dev.parley.libp2p.sim;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 
-/** One direction of a link: what has left one end and has not reached the other. */
+/// One direction of a link: what has left one end and has not reached the other.
 final class Wire {
 
-  /** What of a packet is left for bytes, on an Ethernet. */
+  /// What of a packet is left for bytes, on an Ethernet.
   private static final int PACKET = 1_448;
 
-  /** What Linux adds to the round trip, at least, before it sends again. */
+  /// What Linux adds to the round trip, at least, before it sends again.
   private static final long PATIENCE_MILLIS = 200;
 
-  /** A timeout is doubled this often at most; more would be longer than anybody waits. */
+  /// A timeout is doubled this often at most; more would be longer than anybody waits.
   private static final int MAX_DOUBLINGS = 6;
 
   private final SimNetwork network;
@@ -26,7 +26,7 @@ final class Wire {
   private boolean expecting;
   private boolean cut;
 
-  /** Bytes, or the end behind them. */
+  /// Bytes, or the end behind them.
   private record Segment(long due, ByteBuf bytes, SimLinkEnd farewell) {}
 
   Wire(SimNetwork network, SimLink from, SimLink to, long latency) {
@@ -47,7 +47,7 @@ final class Wire {
     add(network.time().now() + latency + lateness(1), null, farewell);
   }
 
-  /** The cable is pulled: nothing of what is under way arrives. */
+  /// The cable is pulled: nothing of what is under way arrives.
   void cut() {
     cut = true;
     for (Segment segment : underWay) {
@@ -100,7 +100,7 @@ final class Wire {
     return network.reaches(from.machine().ip(), ip) && network.machine(ip) != null;
   }
 
-  /** Nothing answers: the head of the line is sent again and again, until the sender gives up. */
+  /// Nothing answers: the head of the line is sent again and again, until the sender gives up.
   private void stall() {
     long now = network.time().now();
     if (stalledSince < 0) {
@@ -151,7 +151,7 @@ final class Wire {
     }
   }
 
-  /** The other side does not know the link, or not any more. */
+  /// The other side does not know the link, or not any more.
   private void refuse() {
     if (network.reaches(to.machine().ip(), from.machine().ip())) {
       from.receivedReset();

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 
-/** A stream of a yamux session does what a link does, on links of every kind. */
+/// A stream of a yamux session does what a link does, on links of every kind.
 @Tag("slow")
 class YamuxStreamContractTest extends LinkContractTest {
 

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A stream keeps the promises of Vert.x's streams, and its flow control reaches the other side. */
+/// A stream keeps the promises of Vert.x's streams, and its flow control reaches the other side.
 class DuplexStreamTest {
 
   private final LinkPair pair = new LinkPair();

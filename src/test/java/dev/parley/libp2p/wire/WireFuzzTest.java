@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Any bytes at all. */
+/// Any bytes at all.
 @Tag("slow")
 class WireFuzzTest {
 

@@ -2,7 +2,7 @@ package dev.parley.libp2p.yamux;
 
 import dev.parley.libp2p.transport.Duplex;
 
-/** Sends back what it reads, and no faster than it is read. */
+/// Sends back what it reads, and no faster than it is read.
 final class Echo {
 
   private Echo() {}

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.util.Random;
 
-/** Yamux frames under Jazzer; see {@link dev.parley.protocol.DecoderFuzz} for how to run it. */
+/// Yamux frames under Jazzer; see [dev.parley.protocol.DecoderFuzz] for how to run it.
 class FrameFuzz {
 
   @FuzzTest(maxDuration = "60s")

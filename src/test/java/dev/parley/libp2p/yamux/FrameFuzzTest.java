@@ -12,7 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Any bytes are frames or refused, however they are cut, and a session survives or ends. */
+/// Any bytes are frames or refused, however they are cut, and a session survives or ends.
 @Tag("slow")
 class FrameFuzzTest {
 
@@ -61,7 +61,7 @@ class FrameFuzzTest {
     }
   }
 
-  /** Frames that a peer might send, and now and then a bit that is wrong. */
+  /// Frames that a peer might send, and now and then a bit that is wrong.
   private static byte[] frames(Random random, int mostData) {
     ByteBuf frames = Unpooled.buffer();
     for (int i = 1 + random.nextInt(12); i > 0; i--) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A goodbye ends a session, whatever is said before or after it. */
+/// A goodbye ends a session, whatever is said before or after it.
 class GoAwayAttackTest {
 
   @Test

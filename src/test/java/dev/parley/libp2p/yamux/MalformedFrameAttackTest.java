@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is not a frame, or not one that the peer may send, ends the session with a reason. */
+/// What is not a frame, or not one that the peer may send, ends the session with a reason.
 class MalformedFrameAttackTest {
 
   @ParameterizedTest(name = "{0}")

@@ -9,7 +9,7 @@ import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.Test;
 
-/** Questions without end, or answers that nobody asked for, are not worth keeping. */
+/// Questions without end, or answers that nobody asked for, are not worth keeping.
 class PingFloodAttackTest {
 
   @Test

@@ -3,7 +3,7 @@ package dev.parley.libp2p.yamux;
 import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.Unpooled;
 
-/** Writes as much as it may as fast as it may, and ends. */
+/// Writes as much as it may as fast as it may, and ends.
 final class Pump {
 
   private static final int PIECE = 32 << 10;
@@ -31,7 +31,7 @@ final class Pump {
     }
   }
 
-  /** Whether everything was written, which may still be on its way. */
+  /// Whether everything was written, which may still be on its way.
   boolean isDone() {
     return done;
   }

@@ -7,7 +7,7 @@ import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.LinkPair;
 import org.junit.jupiter.api.Test;
 
-/** A peer that opens streams only to throw them away is sent away, however few are open. */
+/// A peer that opens streams only to throw them away is sent away, however few are open.
 class RapidResetAttackTest {
 
   @Test

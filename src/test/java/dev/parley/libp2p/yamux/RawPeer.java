@@ -8,7 +8,7 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A session, and a peer of it that sends whatever bytes it likes; the peer is the dialler. */
+/// A session, and a peer of it that sends whatever bytes it likes; the peer is the dialler.
 final class RawPeer {
 
   final LinkPair pair;
@@ -16,7 +16,7 @@ final class RawPeer {
   final List<Duplex> accepted = new ArrayList<>();
   final List<Throwable> closings = new ArrayList<>();
 
-  /** The frames that the session sent, such as {@code WINDOW_UPDATE ACK 1 0}. */
+  /// The frames that the session sent, such as `WINDOW_UPDATE ACK 1 0`.
   final List<String> frames = new ArrayList<>();
 
   RawPeer() {
@@ -50,7 +50,7 @@ final class RawPeer {
     return send(Frame.WINDOW_UPDATE, Frame.RST, stream, 0);
   }
 
-  /** A whole data frame of zeros. */
+  /// A whole data frame of zeros.
   RawPeer data(int stream, int length) {
     send(Frame.DATA, 0, stream, length);
     pair.near.write(Unpooled.wrappedBuffer(new byte[length]));

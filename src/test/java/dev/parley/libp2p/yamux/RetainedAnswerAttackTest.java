@@ -7,10 +7,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.Test;
 
-/**
- * The attack: a peer reads all but the end of a long answer. The writer takes it for sent, but its
- * array stays alive. The answer: the short rest is copied.
- */
+/// The attack: a peer reads all but the end of a long answer. The writer takes it for sent, but its
+/// array stays alive. The answer: the short rest is copied.
 class RetainedAnswerAttackTest {
 
   private static final int LENGTH = 4 << 20;

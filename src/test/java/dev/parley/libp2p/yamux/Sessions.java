@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Two sessions at the ends of one link. */
+/// Two sessions at the ends of one link.
 final class Sessions {
 
   static final YamuxOptions QUIET =
@@ -21,7 +21,7 @@ final class Sessions {
   final YamuxSession near;
   final YamuxSession far;
 
-  /** The streams that the far session was given, in order. */
+  /// The streams that the far session was given, in order.
   final List<Duplex> accepted = new ArrayList<>();
 
   final List<Throwable> nearClosings = new ArrayList<>();

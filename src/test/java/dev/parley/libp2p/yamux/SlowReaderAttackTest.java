@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who reads slowly is waited for, within bounds, and nobody else waits with him. */
+/// Who reads slowly is waited for, within bounds, and nobody else waits with him.
 class SlowReaderAttackTest {
 
   private static final int MUCH = 64 << 20;

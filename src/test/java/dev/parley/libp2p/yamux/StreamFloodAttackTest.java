@@ -7,7 +7,7 @@ import dev.parley.libp2p.Libp2pException.Reason;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.Test;
 
-/** A peer that opens streams without end gets so many and is then sent away. */
+/// A peer that opens streams without end gets so many and is then sent away.
 class StreamFloodAttackTest {
 
   @Test

@@ -6,7 +6,7 @@ import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import org.junit.jupiter.api.Test;
 
-/** A peer that sends more than it was allowed is sent away. */
+/// A peer that sends more than it was allowed is sent away.
 class WindowOverrunAttackTest {
 
   @Test

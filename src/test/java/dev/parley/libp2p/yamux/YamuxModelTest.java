@@ -18,10 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Many streams that do anything at any time: what is read is what was written, in order, nothing is
- * lost on a stream that ended in peace, and in the end every byte of memory and credit is back.
- */
+/// Many streams that do anything at any time: what is read is what was written, in order, nothing
+/// is lost on a stream that ended in peace, and in the end every byte of memory and credit is back.
 @Tag("slow")
 class YamuxModelTest {
 
@@ -79,7 +77,7 @@ class YamuxModelTest {
         .withWindow(random.nextBoolean() ? 3_000 : 256 << 10);
   }
 
-  /** One end of a stream, which writes a running number and reads what the other end writes. */
+  /// One end of a stream, which writes a running number and reads what the other end writes.
   private static final class Side {
 
     private final Duplex stream;
@@ -157,7 +155,7 @@ class YamuxModelTest {
       }
     }
 
-    /** Whether both ends wrote and read to the end. */
+    /// Whether both ends wrote and read to the end.
     boolean complete() {
       return other != null && !gaveUp && !other.gaveUp && cause == null && other.cause == null;
     }

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Streams open, talk, end and fail as the specification of yamux says, between two sessions. */
+/// Streams open, talk, end and fail as the specification of yamux says, between two sessions.
 class YamuxSessionTest {
 
   private final Sessions sessions = new Sessions();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The frames that js-libp2p writes are written here byte for byte, and read. */
+/// The frames that js-libp2p writes are written here byte for byte, and read.
 class YamuxVectorsTest {
 
   @ParameterizedTest

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of users in backups. */
+/// The files of users in backups.
 class AttachmentsBackupTest {
 
   private final FakeLiveness records = new FakeLiveness();

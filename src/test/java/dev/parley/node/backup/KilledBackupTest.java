@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another process backs up or restores, hangs in the middle, and is killed. */
+/// Another process backs up or restores, hangs in the middle, and is killed.
 @Tag("slow")
 class KilledBackupTest {
 

@@ -24,7 +24,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
 
-/** A data directory with a key and an open store. */
+/// A data directory with a key and an open store.
 final class SampleNode implements AutoCloseable {
 
   final Path data;
@@ -43,7 +43,7 @@ final class SampleNode implements AutoCloseable {
         data, data.resolve("node.key"), new BackupDirectory(target), 0, InstantSource.system());
   }
 
-  /** The Merkle root of the messages in a data directory. */
+  /// The Merkle root of the messages in a data directory.
   static Bytes digestOf(Path data) {
     return StoreInspection.of(StoreOptions.at(NodeOptions.database(data)))
         .roots()
@@ -63,7 +63,7 @@ final class SampleNode implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** Changes a byte near the start of a file. */
+  /// Changes a byte near the start of a file.
   static void damage(Path file) throws IOException {
     byte changed = (byte) ~Files.readAllBytes(file)[10];
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -75,7 +75,7 @@ final class SampleNode implements AutoCloseable {
     return store.index.tree(Domain.MESSAGES).root().hash();
   }
 
-  /** Writes one message, which is then only in the log. */
+  /// Writes one message, which is then only in the log.
   void write() {
     byte[] text = new byte[1_500];
     random.nextBytes(text);

@@ -173,7 +173,7 @@ class ClientsTest {
     message.reply(new Outcomes(outcomes));
   }
 
-  /** Within one turn of the clients' context. */
+  /// Within one turn of the clients' context.
   private <T> T onContext(Callable<T> action) throws Exception {
     FutureTask<T> task = new FutureTask<>(action);
     context.runOnContext(_ -> task.run());

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When the node asks, and what it does with answers that Pebble never gives. */
+/// When the node asks, and what it does with answers that Pebble never gives.
 @Tag("slow")
 class AcmeSourceTest {
 
@@ -254,7 +254,7 @@ class AcmeSourceTest {
     return source.failure().detail();
   }
 
-  /** This authority issues nothing, so each attempt ends in a failure. */
+  /// This authority issues nothing, so each attempt ends in a failure.
   private boolean triesToRenewAfter(Duration time) throws InterruptedException {
     asksAfter(time);
     return source.failure() != null;

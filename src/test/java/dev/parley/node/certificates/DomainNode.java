@@ -29,15 +29,15 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** A whole node with a domain, which gets its certificate from Pebble. */
+/// A whole node with a domain, which gets its certificate from Pebble.
 final class DomainNode implements AutoCloseable {
 
   final TestClock clock = new TestClock();
 
-  /** The table {@code [https]} for the next start. */
+  /// The table `[https]` for the next start.
   final JsonObject https;
 
-  /** Further settings for the next start. */
+  /// Further settings for the next start.
   final JsonObject more = new JsonObject();
 
   private final Vertx vertx = Vertx.vertx();
@@ -58,7 +58,7 @@ final class DomainNode implements AutoCloseable {
             .put("acme_root", pebble.root().toString());
   }
 
-  /** Starts or restarts it. */
+  /// Starts or restarts it.
   void start(String name) {
     if (node != null) {
       await(node.close());
@@ -77,7 +77,7 @@ final class DomainNode implements AutoCloseable {
     node = await(Parley.create(vertx, NodeOptions.fromJson(settings).withClock(clock)));
   }
 
-  /** A new TLS session, checked as a browser checks it. */
+  /// A new TLS session, checked as a browser checks it.
   SSLSocket connect() throws IOException {
     // With TLS 1.3 it would resume by a ticket that comes later, and see no certificate.
     return connect(domain, "TLSv1.2");
@@ -115,7 +115,7 @@ final class DomainNode implements AutoCloseable {
         .until(this::certificate, Objects::nonNull);
   }
 
-  /** Sends a request, and returns the head of the response. The connection stays open. */
+  /// Sends a request, and returns the head of the response. The connection stays open.
   String ask(Socket socket, String path) throws IOException {
     return ask(socket, path, "Host: " + domain);
   }
@@ -142,7 +142,7 @@ final class DomainNode implements AutoCloseable {
     }
   }
 
-  /** The URL that a private node has in the list of nodes; null if it has none. */
+  /// The URL that a private node has in the list of nodes; null if it has none.
   URI listedUrl() throws IOException {
     SigningKey root = SigningKey.of(HexSecretFile.read(RootKeyFile.in(data)));
     ParleyClientImpl client =
@@ -154,7 +154,7 @@ final class DomainNode implements AutoCloseable {
     }
   }
 
-  /** The warnings about the certificate, by code. */
+  /// The warnings about the certificate, by code.
   Map<String, String> warnings() throws IOException {
     Map<String, String> found = new HashMap<>();
     for (Object one : get("/health/ready").getJsonArray("warnings")) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node gets another domain, and serves the old one for as long as that leads to it. */
+/// A node gets another domain, and serves the old one for as long as that leads to it.
 @Tag("slow")
 class NewDomainTest {
 
@@ -153,7 +153,7 @@ class NewDomainTest {
     assertThat(formerUrls()).containsExactly(url(NEW));
   }
 
-  /** Returns when the name is the first in the file, and so has a certificate. */
+  /// Returns when the name is the first in the file, and so has a certificate.
   private X509Certificate startAs(String name) throws IOException {
     node.start(name);
     await().ignoreExceptions().until(() -> publicUrls().getFirst().equals(url(name)));

@@ -14,10 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * IP addresses, profiles and renewal information, which the Pebble of Debian 12 lacks. {@code
- * .ci/release-tests pebble} runs it.
- */
+/// IP addresses, profiles and renewal information, which the Pebble of Debian 12 lacks.
+/// `.ci/release-tests pebble` runs it.
 @Tag("release")
 class NewerPebbleTest {
 

@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 
-/** Pebble, the test authority of Let's Encrypt, and its DNS server, on free ports. */
+/// Pebble, the test authority of Let's Encrypt, and its DNS server, on free ports.
 final class Pebble implements AutoCloseable {
 
-  /** Where it checks the challenges, in place of 443 and 80. */
+  /// Where it checks the challenges, in place of 443 and 80.
   final int tlsPort = FreePort.next();
 
   final int httpPort = FreePort.next();
@@ -46,9 +46,7 @@ final class Pebble implements AutoCloseable {
     return new AcmeHttp(Pem.certificates(pem), InstantSource.system()).createHttpClient(null);
   }
 
-  /**
-   * @param more further settings of Pebble
-   */
+  /// @param more further settings of Pebble
   void start(String program, JsonObject more) throws IOException {
     JsonObject settings =
         new JsonObject()
@@ -66,7 +64,7 @@ final class Pebble implements AutoCloseable {
     awaitPorts(port, managementPort);
   }
 
-  /** Starts the DNS server, which knows only the names of {@link #addName}. */
+  /// Starts the DNS server, which knows only the names of [#addName].
   void startDns() throws IOException {
     run(
         directory.resolve("dns.log"),
@@ -113,12 +111,12 @@ final class Pebble implements AutoCloseable {
     return "https://127.0.0.1:" + port + "/dir";
   }
 
-  /** The certificate of Pebble's own HTTPS. */
+  /// The certificate of Pebble's own HTTPS.
   Path root() {
     return directory.resolve("root.pem");
   }
 
-  /** Trusts the certificates that Pebble issues. */
+  /// Trusts the certificates that Pebble issues.
   SSLContext trust() throws IOException, InterruptedException {
     URI roots = URI.create("https://127.0.0.1:" + managementPort + "/roots/0");
     String pem = client.send(HttpRequest.newBuilder(roots).build(), BodyHandlers.ofString()).body();
@@ -129,7 +127,7 @@ final class Pebble implements AutoCloseable {
     forgottenLines = Files.readAllLines(log()).size();
   }
 
-  /** How many lines of its log have this text, since {@link #forgetLog}. */
+  /// How many lines of its log have this text, since [#forgetLog].
   long logged(String text) throws IOException {
     return Files.readAllLines(log()).stream()
         .skip(forgottenLines)

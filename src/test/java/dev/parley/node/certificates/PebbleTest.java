@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole node gets and renews its certificate from a real authority. */
+/// A whole node gets and renews its certificate from a real authority.
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PebbleTest {
@@ -186,7 +186,7 @@ class PebbleTest {
     assertThat(pebble.logged("orders in the db")).isEqualTo(2);
   }
 
-  /** Asks on new connections and on one that stays open, and returns how often. */
+  /// Asks on new connections and on one that stays open, and returns how often.
   private int askUntilRenewed(SSLSocket kept, X509Certificate old) throws IOException {
     try (kept) {
       for (int requests = 2; ; requests += 2) {

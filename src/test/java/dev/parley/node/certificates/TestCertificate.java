@@ -19,7 +19,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** A self-signed certificate and its key, as PEM. */
+/// A self-signed certificate and its key, as PEM.
 public record TestCertificate(String certificate, String key) {
 
   static final Duration LIFETIME = Duration.ofDays(90);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A stranger connects to both ports of a member, and listens where members dial. */
+/// A stranger connects to both ports of a member, and listens where members dial.
 @Tag("slow")
 class ClusterPortsAttackTest {
 
@@ -45,10 +45,10 @@ class ClusterPortsAttackTest {
   private static final byte ALERT = 21;
   private static final int ALERT_BYTES = 7;
 
-  /** The start of a TLS record of 16 000 bytes, with a first message of a client that fills it. */
+  /// The start of a TLS record of 16 000 bytes, with a first message of a client that fills it.
   private static final byte[] LONG_HELLO = {22, 3, 3, 0x3e, (byte) 0x80, 1, 0, 0x3e, 0x7c};
 
-  /** The port of a member that is down. */
+  /// The port of a member that is down.
   private static int dead;
 
   private static TestMember ada;
@@ -224,7 +224,7 @@ class ClusterPortsAttackTest {
     }
   }
 
-  /** Version 2 of the format, the codec for strings, no reply address and no headers. */
+  /// Version 2 of the format, the codec for strings, no reply address and no headers.
   private static Buffer busMessage(String address, String text) {
     return Buffer.buffer(new byte[] {2, 9, 0})
         .appendBuffer(withLength(Buffer.buffer(address)))

@@ -12,7 +12,7 @@ import org.jgroups.stack.ProtocolStack;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Members lose each other for a while, as in a broken network or a long pause of a process. */
+/// Members lose each other for a while, as in a broken network or a long pause of a process.
 @Tag("slow")
 class ClusterSplitTest {
 
@@ -53,7 +53,7 @@ class ClusterSplitTest {
     }
   }
 
-  /** The state transfer of a merge brings subscriptions without an event. */
+  /// The state transfer of a merge brings subscriptions without an event.
   @Test
   void cached_routes_are_refreshed_after_a_topology_change() {
     try (TestMember ada = TestMember.join(SECRET);

@@ -20,7 +20,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import org.jgroups.util.Util;
 
-/** The sockets of somebody who can reach a cluster's ports and listen at its addresses. */
+/// The sockets of somebody who can reach a cluster's ports and listen at its addresses.
 final class Stranger implements AutoCloseable {
 
   static final ClusterSecret GUESS = ClusterSecret.of(Arrays.copyOf(new byte[] {1}, 32));
@@ -29,7 +29,7 @@ final class Stranger implements AutoCloseable {
 
   private final List<Closeable> sockets = new CopyOnWriteArrayList<>();
 
-  /** TLS that trusts everybody, and shows this certificate, or none if it is null. */
+  /// TLS that trusts everybody, and shows this certificate, or none if it is null.
   static SSLContext tls(Vertx vertx, DerivedCertificate certificate) throws Exception {
     KeyManager[] keys =
         certificate == null
@@ -59,7 +59,7 @@ final class Stranger implements AutoCloseable {
     return keep(listener.accept());
   }
 
-  /** Answers a member that dials as a TLS server, and returns what the member sends in it. */
+  /// Answers a member that dials as a TLS server, and returns what the member sends in it.
   byte[] impersonate(ServerSocket listener, SSLContext tls) throws IOException {
     return readToEnd(tls.getSocketFactory().createSocket(accept(listener), null, true));
   }
@@ -70,7 +70,7 @@ final class Stranger implements AutoCloseable {
     return socket;
   }
 
-  /** Passes on all bytes in the background, and returns the growing copy of them. */
+  /// Passes on all bytes in the background, and returns the growing copy of them.
   static ByteArrayOutputStream relay(Socket from, Socket to) {
     ByteArrayOutputStream seen = new ByteArrayOutputStream();
     new Thread(
@@ -90,7 +90,7 @@ final class Stranger implements AutoCloseable {
     return seen;
   }
 
-  /** Writes what the other side lets through. */
+  /// Writes what the other side lets through.
   static void write(Socket socket, byte[] bytes) {
     try {
       socket.getOutputStream().write(bytes);
@@ -99,7 +99,7 @@ final class Stranger implements AutoCloseable {
     }
   }
 
-  /** All that arrives until the other side ends the connection. Fails if it stays open. */
+  /// All that arrives until the other side ends the connection. Fails if it stays open.
   static byte[] readToEnd(Socket socket) {
     ByteArrayOutputStream read = new ByteArrayOutputStream();
     try {

@@ -18,16 +18,16 @@ import org.infinispan.remoting.transport.Transport;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
 import org.jgroups.stack.ProtocolStack;
 
-/** A clustered Vert.x on loopback. */
+/// A clustered Vert.x on loopback.
 public record TestMember(Vertx vertx, int port, int busPort) implements AutoCloseable {
 
   public static final String LOOPBACK = "127.0.0.1";
   public static final ClusterSecret SECRET = ClusterSecret.of(new byte[32]);
 
-  /** On a busy machine, two parts of a cluster need several attempts to merge. */
+  /// On a busy machine, two parts of a cluster need several attempts to merge.
   public static final Duration PATIENCE = Wait.LONG;
 
-  /** A member that looks for the others at these ports. */
+  /// A member that looks for the others at these ports.
   public static TestMember join(ClusterSecret secret, int... others) {
     return join(secret, Arrays.stream(others).mapToObj(at -> new HostPort(LOOPBACK, at)).toList());
   }
@@ -40,7 +40,7 @@ public record TestMember(Vertx vertx, int port, int busPort) implements AutoClos
         await(Cluster.join(new VertxOptions(), options), PATIENCE), port, busPort);
   }
 
-  /** The names of all members, which begin with their host and port. */
+  /// The names of all members, which begin with their host and port.
   public List<String> members() {
     return table().getNodes();
   }
@@ -59,7 +59,7 @@ public record TestMember(Vertx vertx, int port, int busPort) implements AutoClos
     return ((JGroupsTransport) transport).getChannel().getProtocolStack();
   }
 
-  /** Answers at an address of the event bus, and returns the growing list of what arrives. */
+  /// Answers at an address of the event bus, and returns the growing list of what arrives.
   public List<String> listen(String address) {
     List<String> heard = new CopyOnWriteArrayList<>();
     await(
@@ -75,7 +75,7 @@ public record TestMember(Vertx vertx, int port, int busPort) implements AutoClos
     return heard;
   }
 
-  /** Waits until somebody answers at an address of the event bus. */
+  /// Waits until somebody answers at an address of the event bus.
   public void awaitAnswer(String address) {
     await()
         .atMost(PATIENCE)

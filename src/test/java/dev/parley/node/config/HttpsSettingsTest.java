@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What follows from a domain, and which settings cannot go with it. */
+/// What follows from a domain, and which settings cannot go with it.
 @ExtendWith(VertxExtension.class)
 class HttpsSettingsTest {
 
@@ -39,7 +39,7 @@ class HttpsSettingsTest {
     return HttpsSettings.followDomain(NodeConfig.load(null, Map.of(), flags).options());
   }
 
-  /** Its authority is a closed port of this machine, so it never gets a certificate. */
+  /// Its authority is a closed port of this machine, so it never gets a certificate.
   private NodeOptions withoutCertificate(int port, String access) {
     JsonObject https = JsonObject.of("host", "127.0.0.1", "port", port, "redirect_port", 0);
     https.put("acme_url", "https://127.0.0.1:1/");

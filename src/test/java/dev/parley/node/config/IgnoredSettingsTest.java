@@ -20,7 +20,7 @@ class IgnoredSettingsTest {
 
   private static final String PEER = "16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW";
 
-  /** The settings are such as {@code a=1 b=2}. They are added to a file with all defaults. */
+  /// The settings are such as `a=1 b=2`. They are added to a file with all defaults.
   private static List<String> ignored(Access access, String settings) {
     Map<String, String> flags = new HashMap<>();
     Arrays.stream(settings.split(" "))

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The JSON form of a node's options. */
+/// The JSON form of a node's options.
 class JsonOptionsTest {
 
   @Test

@@ -2,7 +2,7 @@ package dev.parley.node.config;
 
 import java.util.Set;
 
-/** Lists the settings that a node reads, including those of its extensions. */
+/// Lists the settings that a node reads, including those of its extensions.
 public final class SettingNames {
 
   private SettingNames() {}

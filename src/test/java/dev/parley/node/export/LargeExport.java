@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Writes an export file for measurements: 200 dialogs of 1 000 short messages. */
+/// Writes an export file for measurements: 200 dialogs of 1 000 short messages.
 public final class LargeExport {
 
   private LargeExport() {}
 
-  /** The only argument names the file. */
+  /// The only argument names the file.
   public static void main(String[] args) throws IOException {
     List<SignedRecord> records =
         Stream.generate(SampleRecords::new)

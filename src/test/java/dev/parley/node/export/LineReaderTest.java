@@ -16,7 +16,7 @@ class LineReaderTest {
 
   private static final String LONGEST = "x".repeat(LineReader.MAX_LINE_BYTES);
 
-  /** A reader whose input arrives in pieces of this size, as from a pipe. */
+  /// A reader whose input arrives in pieces of this size, as from a pipe.
   private static LineReader reader(String text, int piece) {
     return new LineReader(
         new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII)) {

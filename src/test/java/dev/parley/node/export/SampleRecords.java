@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Records with genuine signatures, and export files of them. */
+/// Records with genuine signatures, and export files of them.
 public final class SampleRecords {
 
   private static final Bytes NONCE = Bytes.of(new byte[Limits.NONCE_BYTES]);
@@ -41,7 +41,7 @@ public final class SampleRecords {
     return key.address();
   }
 
-  /** Records of every kind, with each optional field and both signature versions. */
+  /// Records of every kind, with each optional field and both signature versions.
   public List<SignedRecord> ofAllKinds() {
     MemberOp create = sign(signed -> MemberOp.create(ChatKind.GROUP, NONCE, "Crëw", signed));
     Hash group = create.chat();
@@ -75,7 +75,7 @@ public final class SampleRecords {
     return op(create, OpType.ADD, target, role, terms);
   }
 
-  /** An op that names only {@code previous}. */
+  /// An op that names only `previous`.
   public MemberOp op(MemberOp previous, OpType type, Address target, Role role, Terms terms) {
     List<Hash> prev = List.of(previous.key());
     return sign(signed ->
@@ -92,12 +92,12 @@ public final class SampleRecords {
             signed));
   }
 
-  /** The create of a roster, whose root key is this author. */
+  /// The create of a roster, whose root key is this author.
   public MemberOp network() {
     return sign(signed -> MemberOp.create(ChatKind.NETWORK, NONCE, "Club", signed));
   }
 
-  /** The record with the longest line. */
+  /// The record with the longest line.
   private Message largest() {
     Bytes control = Bytes.of(new byte[Limits.CONTROL_BYTES]);
     return sign(
@@ -130,11 +130,9 @@ public final class SampleRecords {
     return new RequestSigner(key, SigningString.PLAIN, RecordFactory.node(0)).record(time, content);
   }
 
-  /**
-   * A complete export file.
-   *
-   * @param network null for none
-   */
+  /// A complete export file.
+  ///
+  /// @param network null for none
   public static byte[] file(Hash network, List<? extends SignedRecord> records) {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     ExportWriter writer =

@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Mallory begins many uploads, and ends none. */
+/// Mallory begins many uploads, and ends none.
 class EndlessUploadAttackTest {
 
   private Duration passed = Duration.ZERO;

@@ -7,7 +7,7 @@ import dev.parley.protocol.records.FileRef;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Records that say what a test tells them to. */
+/// Records that say what a test tells them to.
 public final class FakeLiveness implements Liveness {
 
   final Map<FileRef, LiveFile> live = new ConcurrentHashMap<>();
@@ -19,7 +19,7 @@ public final class FakeLiveness implements Liveness {
     return file;
   }
 
-  /** A store on a disk that always has room. */
+  /// A store on a disk that always has room.
   public FileStore storeIn(FileDirectory directory) {
     return new FileStore(directory, this, Durability.INTERVAL, _ -> true);
   }

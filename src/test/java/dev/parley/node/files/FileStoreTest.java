@@ -48,7 +48,7 @@ class FileStoreTest {
     restart();
   }
 
-  /** Without a sync, as after a kill. */
+  /// Without a sync, as after a kill.
   private void restart() {
     store = records.storeIn(directory);
     store.onDropped(wanted::add);

@@ -57,7 +57,7 @@ class FilesVerticleTest {
     return await(vertx.deployVerticle(new FilesVerticle(addresses, store, records, sync, wait)));
   }
 
-  /** A new one for each call, since a client is for one thread. */
+  /// A new one for each call, since a client is for one thread.
   private FilesClient client() {
     return new FilesClient(vertx, addresses, 1);
   }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Random pieces, with their list. */
+/// Random pieces, with their list.
 public record SampleFile(Address author, long size, List<Bytes> pieces, Bytes list) {
 
   public static final int THREE_PIECES = 2 * Pieces.PIECE_BYTES + 1_000;
@@ -38,7 +38,7 @@ public record SampleFile(Address author, long size, List<Bytes> pieces, Bytes li
     return new SampleFile(author, size, pieces, Bytes.of(list.array()));
   }
 
-  /** All plain files below a directory, which may be missing. */
+  /// All plain files below a directory, which may be missing.
   public static List<Path> allIn(FileDirectory directory) throws IOException {
     if (!Files.exists(directory.path())) {
       return List.of();
@@ -64,7 +64,7 @@ public record SampleFile(Address author, long size, List<Bytes> pieces, Bytes li
     return pieces.get(index);
   }
 
-  /** Stores the list and these pieces, as if a peer had sent them. */
+  /// Stores the list and these pieces, as if a peer had sent them.
   public void putInto(FileStore store, int... indexes) throws IOException {
     store.write(live(), FileRequest.LIST, list, null);
     for (int index : indexes) {
@@ -72,7 +72,7 @@ public record SampleFile(Address author, long size, List<Bytes> pieces, Bytes li
     }
   }
 
-  /** Changes the first byte of a piece on the disk, or the last one of the list. */
+  /// Changes the first byte of a piece on the disk, or the last one of the list.
   public void damage(FileDirectory directory, int index) throws IOException {
     long head = 16 + 37L * pieces.size();
     long at = index == FileRequest.LIST ? head - 1 : head + (long) index * Pieces.PIECE_BYTES;

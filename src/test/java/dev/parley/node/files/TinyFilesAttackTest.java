@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Mallory sends tiny files, so that the database finds no inode for its next file. */
+/// Mallory sends tiny files, so that the database finds no inode for its next file.
 class TinyFilesAttackTest {
 
   @TempDir private Path data;

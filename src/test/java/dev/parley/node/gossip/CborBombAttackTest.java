@@ -14,10 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Messages that are small to send and would be large to read. */
+/// Messages that are small to send and would be large to read.
 class CborBombAttackTest {
 
-  /** What reading a message of {@link GossipCodec#MAX_BYTES} may allocate. */
+  /// What reading a message of [GossipCodec#MAX_BYTES] may allocate.
   private static final long MOST_ALLOCATED = 16L << 20;
 
   @TempDir Path directory;

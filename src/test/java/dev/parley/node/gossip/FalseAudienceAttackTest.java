@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A stranger tells a hub that it sends its records to the nodes behind the hub itself. */
+/// A stranger tells a hub that it sends its records to the nodes behind the hub itself.
 class FalseAudienceAttackTest {
 
   private static final long FEW_LINKS_MILLIS = 250;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records in the name of somebody who did not sign them. */
+/// Records in the name of somebody who did not sign them.
 class ForgedAuthorAttackTest {
 
   @TempDir Path directory;

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/** A stranger who talks to one node, and a node behind that which hears what is passed on. */
+/// A stranger who talks to one node, and a node behind that which hears what is passed on.
 final class GossipAttack implements AutoCloseable {
 
   private static final long MESH_MILLIS = 5_000;
@@ -35,7 +35,7 @@ final class GossipAttack implements AutoCloseable {
     this(directory, null);
   }
 
-  /** The same in a private network, of which the stranger is a node. */
+  /// The same in a private network, of which the stranger is a node.
   GossipAttack(Path directory, Hash roster) {
     // So rarely that nothing comes by sync.
     network = new PeerNetwork(directory, 1).withSyncTick(86_400_000).withRoster(roster);
@@ -75,7 +75,7 @@ final class GossipAttack implements AutoCloseable {
     return victim.export(Domain.MESSAGES).size();
   }
 
-  /** How many messages were passed on to the node behind. */
+  /// How many messages were passed on to the node behind.
   long passedOn() {
     return stateOf(behind).received();
   }

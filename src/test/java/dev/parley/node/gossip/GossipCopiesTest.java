@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * How often nodes send a record and how late it arrives, with and without {@link PeerAudiences}.
- */
+/// How often nodes send a record and how late it arrives, with and without [PeerAudiences].
 @Tag("slow")
 class GossipCopiesTest {
 
@@ -35,7 +33,7 @@ class GossipCopiesTest {
 
   @TempDir Path directory;
 
-  /** Copies and bytes are those of one node for one record; delays are in milliseconds. */
+  /// Copies and bytes are those of one node for one record; delays are in milliseconds.
   private record Figures(double copies, long bytes, int p50, int p99, int max) {}
 
   private record Comparison(Figures standard, Figures parley) {}
@@ -124,7 +122,7 @@ class GossipCopiesTest {
     return network.start(nodes);
   }
 
-  /** Lets the nodes write in turn. The first record of each is not counted. */
+  /// Lets the nodes write in turn. The first record of each is not counted.
   private static Figures measure(PeerNetwork network, int nodes) {
     network.run(5_000);
     IntStream.range(0, nodes).forEach(origin -> send(network, origin, nodes));
@@ -145,7 +143,7 @@ class GossipCopiesTest {
         delays.getLast());
   }
 
-  /** Writes a record, and returns after how many milliseconds each other node had it. */
+  /// Writes a record, and returns after how many milliseconds each other node had it.
   private static List<Integer> send(PeerNetwork network, int origin, int nodes) {
     Peer writer = network.peer(origin);
     List<Peer> all = IntStream.range(0, nodes).mapToObj(network::peer).toList();
@@ -162,7 +160,7 @@ class GossipCopiesTest {
     return delays;
   }
 
-  /** A node checks the signature of a record once, when it first arrives. */
+  /// A node checks the signature of a record once, when it first arrives.
   private static long signatureChecks(List<Peer> peers) {
     return peers.stream().mapToLong(peer -> peer.verifier().signatureChecks()).sum();
   }

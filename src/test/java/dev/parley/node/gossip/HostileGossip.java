@@ -8,15 +8,13 @@ import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Publishes to a running node, without the rest of GossipSub. */
+/// Publishes to a running node, without the rest of GossipSub.
 public final class HostileGossip {
 
   private HostileGossip() {}
 
-  /**
-   * Sends the records in one message, or the first one if the domain has no batches. For the host's
-   * loop.
-   */
+  /// Sends the records in one message, or the first one if the domain has no batches. For the
+  /// host's loop.
   public static Future<?> publish(Connection connection, Domain domain, List<byte[]> records) {
     DomainGossip form = DomainGossip.of(domain);
     byte[] data =

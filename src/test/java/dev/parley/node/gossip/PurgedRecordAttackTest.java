@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node of a private network sends what a purge takes. */
+/// A node of a private network sends what a purge takes.
 class PurgedRecordAttackTest {
 
   private static final Address ROOT = RecordFactory.user(1);

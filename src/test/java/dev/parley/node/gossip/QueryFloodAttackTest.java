@@ -22,14 +22,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Small questions with large answers, and answers that silence those who know more. */
+/// Small questions with large answers, and answers that silence those who know more.
 @Tag("slow")
 class QueryFloodAttackTest {
 
   private static final int LARGE = 40_000;
   private static final int MESSAGES = 30;
 
-  /** Questions of one peer that a node takes in a second, and the second that is beginning. */
+  /// Questions of one peer that a node takes in a second, and the second that is beginning.
   private static final int QUESTIONS = 2 * 8;
 
   @TempDir Path directory;
@@ -106,7 +106,7 @@ class QueryFloodAttackTest {
     assertThat(found()).isEqualTo(2);
   }
 
-  /** The stranger is faster than anybody who waits a little first. */
+  /// The stranger is faster than anybody who waits a little first.
   private void answerWith(List<byte[]> records) {
     commands.handler(message -> {
       GossipMessage.Query query =

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What one node writes is on the others, by gossip alone. */
+/// What one node writes is on the others, by gossip alone.
 @Tag("slow")
 class RecordGossipTest {
 
@@ -149,7 +149,7 @@ class RecordGossipTest {
     assertThat(first.export(Domain.READS)).hasSize(1);
   }
 
-  /** A node of which only the mesh is heard. */
+  /// A node of which only the mesh is heard.
   private Topic somebodyElse() {
     Host host = network.stranger();
     Topic topic = PeerNetwork.tattle(host, RecordGossip.COMMANDS).getFirst();
@@ -163,7 +163,7 @@ class RecordGossipTest {
     network.run(1_000);
   }
 
-  /** How many members {@code reader} sees in alice's group. */
+  /// How many members `reader` sees in alice's group.
   private int members(Peer peer, RecordSigner reader) {
     Query.Members query = new Query.Members(reader.address(), alice.group(), 10, null);
     try {

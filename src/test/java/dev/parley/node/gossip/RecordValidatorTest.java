@@ -56,7 +56,7 @@ class RecordValidatorTest {
     assertThat(warningsAfter(Refusal.OVERLOADED.toException("the queue is full"))).isEmpty();
   }
 
-  /** Lets the validation of two messages fail. */
+  /// Lets the validation of two messages fail.
   private List<ILoggingEvent> warningsAfter(Exception failure) {
     WorkerPool failing =
         new WorkerPool() {

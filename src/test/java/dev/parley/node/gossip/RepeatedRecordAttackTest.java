@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Known records in ever new wrappings, from somebody who cannot sign anything. */
+/// Known records in ever new wrappings, from somebody who cannot sign anything.
 class RepeatedRecordAttackTest {
 
   @TempDir Path directory;

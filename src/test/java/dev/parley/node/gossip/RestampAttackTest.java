@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records whose stamp was changed on their way, which no signature covers. */
+/// Records whose stamp was changed on their way, which no signature covers.
 class RestampAttackTest {
 
   @TempDir Path directory;

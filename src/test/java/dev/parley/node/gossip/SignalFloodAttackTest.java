@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A peer that floods typing signals gets few of them through, and only forgeries cost it score. */
+/// A peer that floods typing signals gets few of them through, and only forgeries cost it score.
 class SignalFloodAttackTest {
 
   private final SigningKey alice = SigningKey.random();

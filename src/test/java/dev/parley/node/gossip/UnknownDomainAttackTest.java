@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records of a later version cost an honest peer nothing, and take an attacker nowhere. */
+/// Records of a later version cost an honest peer nothing, and take an attacker nowhere.
 class UnknownDomainAttackTest {
 
   private static final int FLOOD = 200;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records that were signed and stamped for another time than now. */
+/// Records that were signed and stamped for another time than now.
 class WrongTimeAttackTest {
 
   @TempDir Path directory;

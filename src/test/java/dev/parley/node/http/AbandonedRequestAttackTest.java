@@ -22,10 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * A stranger begins requests to a node on an application's server, and never finishes them. Each
- * would keep a part of the node's memory, until nobody else is served.
- */
+/// A stranger begins requests to a node on an application's server, and never finishes them. Each
+/// would keep a part of the node's memory, until nobody else is served.
 @Tag("slow")
 class AbandonedRequestAttackTest {
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Programs of others before the API: a generated client, and the reference in a browser. */
+/// Programs of others before the API: a generated client, and the reference in a browser.
 @Order(1)
 @Tag("release")
 class ApiClientsTest {

@@ -19,14 +19,14 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** Reads the OpenAPI document for tests. */
+/// Reads the OpenAPI document for tests.
 public final class ApiDescription {
 
   private static final Set<String> METHODS = Set.of("get", "put", "post", "delete");
 
   private final JsonObject api = new JsonObject(Resources.text("/openapi.json"));
 
-  /** One method of one path. */
+  /// One method of one path.
   public final class Operation {
 
     private final String method;
@@ -51,7 +51,7 @@ public final class ApiDescription {
       return !json().containsKey("security");
     }
 
-    /** Whether it creates a new record, and answers with a receipt for it. */
+    /// Whether it creates a new record, and answers with a receipt for it.
     boolean isWrite() {
       boolean storesRecord =
           !path.startsWith("/operator")
@@ -76,7 +76,7 @@ public final class ApiDescription {
       return codesOf(json().getJsonObject("responses").getJsonObject(status));
     }
 
-    /** The names of the parameters in the path or in the query. */
+    /// The names of the parameters in the path or in the query.
     public Set<String> parameters(String in) {
       Set<String> names = new TreeSet<>();
       for (JsonObject owner : List.of(item, json())) {
@@ -91,7 +91,7 @@ public final class ApiDescription {
       return names;
     }
 
-    /** The operation's line in the table of endpoints. */
+    /// The operation's line in the table of endpoints.
     public Endpoint endpoint() {
       return Stream.of(Endpoint.values())
           .filter(endpoint -> endpoint.template().equals(path))
@@ -128,7 +128,7 @@ public final class ApiDescription {
     return components().getJsonObject(kind);
   }
 
-  /** The error codes that a response, or many, can have; not those of single ops. */
+  /// The error codes that a response, or many, can have; not those of single ops.
   public Set<String> codesOf(JsonObject responses) {
     Set<String> codes = new TreeSet<>();
     walk(
@@ -141,7 +141,7 @@ public final class ApiDescription {
     return codes;
   }
 
-  /** The schemas that answers are made of, each by its place. */
+  /// The schemas that answers are made of, each by its place.
   Map<String, JsonObject> schemasOfAnswers() {
     Map<String, JsonObject> schemas = new TreeMap<>();
     walk((place, object) -> {
@@ -167,7 +167,7 @@ public final class ApiDescription {
         });
   }
 
-  /** The examples that stand beside a schema. */
+  /// The examples that stand beside a schema.
   List<Object> examplesOf(JsonObject described) {
     List<Object> examples = new ArrayList<>();
     if (described.containsKey("example")) {
@@ -188,14 +188,14 @@ public final class ApiDescription {
     return Validator.create(JsonSchema.of((JsonObject) whole(schema)), options).validate(instance);
   }
 
-  /** What a reference leads to, null if nowhere. */
+  /// What a reference leads to, null if nowhere.
   Object target(String reference) {
     return reference.startsWith("#/")
         ? JsonPointer.from(reference.substring(1)).queryJson(api)
         : null;
   }
 
-  /** Visits every object, with its place. */
+  /// Visits every object, with its place.
   void walk(BiConsumer<String, JsonObject> visitor) {
     walk("", api, visitor);
   }
@@ -211,7 +211,7 @@ public final class ApiDescription {
     }
   }
 
-  /** A part with all that it refers to in place of the references, none of which is circular. */
+  /// A part with all that it refers to in place of the references, none of which is circular.
   Object whole(Object part) {
     if (part instanceof JsonArray array) {
       return new JsonArray(new ArrayList<>(array.stream().map(this::whole).toList()));

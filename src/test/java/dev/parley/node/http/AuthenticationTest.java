@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests without a valid signature are refused before they reach the store. */
+/// Requests without a valid signature are refused before they reach the store.
 class AuthenticationTest {
 
   private static final FaultyStore STORE = new FaultyStore();

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Invalid requests get the right status, and nothing is stored. */
+/// Invalid requests get the right status, and nothing is stored.
 class BadRequestTest {
 
   private static final FaultyStore STORE = new FaultyStore();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads and health of a node that is still catching up. */
+/// Reads and health of a node that is still catching up.
 class CatchingUpTest {
 
   private static final NetworkState BEHIND = state(true, peer(id(1), true, List.of()));

@@ -11,7 +11,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Checks every response in a test against openapi.json. */
+/// Checks every response in a test against openapi.json.
 final class DescribedAnswers {
 
   private static final ApiDescription API = new ApiDescription();
@@ -29,7 +29,7 @@ final class DescribedAnswers {
     return responses;
   }
 
-  /** Fails unless the answer has the form that is described; passes over undescribed paths. */
+  /// Fails unless the answer has the form that is described; passes over undescribed paths.
   static void check(HttpResponse<String> answer) {
     JsonObject described = described(answer);
     String type = answer.headers().firstValue("content-type").orElse("");
@@ -52,7 +52,7 @@ final class DescribedAnswers {
     }
   }
 
-  /** The endpoint whose template fits a path; null if there is none. */
+  /// The endpoint whose template fits a path; null if there is none.
   private static Endpoint endpoint(String method, String path) {
     return Stream.of(Endpoint.values())
         .filter(one -> one.method().name().equals(method.equals("HEAD") ? "GET" : method))

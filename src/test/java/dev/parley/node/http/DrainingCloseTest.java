@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class DrainingCloseTest {
 
-  /** The command does this on SIGTERM, and so may a program that embeds a node. */
+  /// The command does this on SIGTERM, and so may a program that embeds a node.
   @Test
   void closing_vertx_after_a_drain_completes(@TempDir Path data) {
     Vertx vertx = Vertx.vertx();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What arrives at a real store reaches every client once and in order, however it listens. */
+/// What arrives at a real store reaches every client once and in order, however it listens.
 @Tag("slow")
 class EventDeliveryTest {
 
@@ -29,7 +29,7 @@ class EventDeliveryTest {
 
   private final RandomRecords random = new RandomRecords(1);
 
-  /** Reads until {@link #MESSAGES} have come, and leaves now and then without a word. */
+  /// Reads until [#MESSAGES] have come, and leaves now and then without a word.
   private static List<String> readWithBreaks(HttpTestUser user, String from, long seed) {
     Random random = new Random(seed);
     List<String> told = new ArrayList<>();
@@ -78,7 +78,7 @@ class EventDeliveryTest {
     }
   }
 
-  /** The store leaves it to others to verify signatures. */
+  /// The store leaves it to others to verify signatures.
   private Message message(HttpTestNode node, Address author, Address peer, int number) {
     Signed signed =
         new Signed(author, System.currentTimeMillis(), node.id, 1, random.signature(), 0);

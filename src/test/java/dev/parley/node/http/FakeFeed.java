@@ -23,10 +23,10 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** An event feed that a test fills and disturbs. Every stream gets every event. */
+/// An event feed that a test fills and disturbs. Every stream gets every event.
 public final class FakeFeed {
 
-  /** Events of a page. */
+  /// Events of a page.
   private static final int PAGE = 10;
 
   public final AtomicInteger reads = new AtomicInteger();
@@ -60,7 +60,7 @@ public final class FakeFeed {
     return feed;
   }
 
-  /** Lets records arrive, in one message to each listener. */
+  /// Lets records arrive, in one message to each listener.
   public FakeFeed add(SignedRecord... records) {
     return run(() -> {
       List<Event> added = new ArrayList<>();
@@ -73,7 +73,7 @@ public final class FakeFeed {
     });
   }
 
-  /** Closes all live streams, as if their users were in too many groups. */
+  /// Closes all live streams, as if their users were in too many groups.
   public FakeFeed evicts() {
     return run(() ->
         listeners.forEach((address, listener) -> {
@@ -83,22 +83,22 @@ public final class FakeFeed {
         }));
   }
 
-  /** Forgets all listeners, as a new process would. */
+  /// Forgets all listeners, as a new process would.
   public FakeFeed restart() {
     return run(listeners::clear);
   }
 
-  /** Loses what is sent from now on, or no longer. */
+  /// Loses what is sent from now on, or no longer.
   public FakeFeed loses(boolean messages) {
     return run(() -> losing = messages);
   }
 
-  /** Refuses reads, or no longer if null. */
+  /// Refuses reads, or no longer if null.
   public FakeFeed refuses(Refusal reason) {
     return run(() -> refusal = reason);
   }
 
-  /** Answers no read from now on, or all of them. */
+  /// Answers no read from now on, or all of them.
   public FakeFeed holds(boolean reads) {
     return run(() -> {
       holding = reads;
@@ -108,12 +108,12 @@ public final class FakeFeed {
     });
   }
 
-  /** The next read starts from here, because events are missing. */
+  /// The next read starts from here, because events are missing.
   public FakeFeed forgets(Resync reason) {
     return run(() -> resync = reason);
   }
 
-  /** Number of streams that get live events. */
+  /// Number of streams that get live events.
   public int live() {
     AtomicInteger live = new AtomicInteger();
     run(() -> listeners.values().forEach(one -> live.addAndGet(one.live.size())));

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A network whose state a test sets. */
+/// A network whose state a test sets.
 public final class FakeNetwork {
 
   public static final String COMMANDS = "p2p-mes/commands";
@@ -41,7 +41,7 @@ public final class FakeNetwork {
     return network;
   }
 
-  /** With null it does not answer. */
+  /// With null it does not answer.
   public FakeNetwork says(NetworkState newState) {
     state = newState;
     return this;
@@ -95,7 +95,7 @@ public final class FakeNetwork {
         domains.length == 0 ? "" : "equal");
   }
 
-  /** All four domains equal at a time. */
+  /// All four domains equal at a time.
   public static DomainState[] equalAt(long ms) {
     return Stream.of("message", "member", "identity", "read")
         .map(domain -> new DomainState(domain, ms, 0, 0))
@@ -110,7 +110,7 @@ public final class FakeNetwork {
     return peers;
   }
 
-  /** A name of the right form for each number. */
+  /// A name of the right form for each number.
   public static String id(int number) {
     String letters = "123456789ABCDEFGHJKLMNPQRSTUVWXYZ";
     StringBuilder id = new StringBuilder("16Uiu2HAmLfizdwU2229Fs9mY9bwp4Wpyy4HTPEwStkH29RtB1");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Internal errors: the response of the client and the log of the operator. */
+/// Internal errors: the response of the client and the log of the operator.
 @OwnJvm("it reads the log")
 @ExpectedErrors("failed unexpectedly")
 class FaultTest {

@@ -24,10 +24,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A fake store whose faults a test chooses. It stores nothing. */
+/// A fake store whose faults a test chooses. It stores nothing.
 public final class FaultyStore {
 
-  /** The time of its newest message. */
+  /// The time of its newest message.
   public static final long NEWEST_MS = 1_767_225_600_000L;
 
   public final Queue<SignedRecord> taken = new ConcurrentLinkedQueue<>();
@@ -43,7 +43,7 @@ public final class FaultyStore {
     vertx.eventBus().<Query<?>>consumer(addresses.reader(), this::read);
   }
 
-  /** From now on queries get an answer of the wrong type. */
+  /// From now on queries get an answer of the wrong type.
   void answersNonsense() {
     nonsense = true;
   }
@@ -52,7 +52,7 @@ public final class FaultyStore {
     warnings = List.of(warning);
   }
 
-  /** From now on nothing is answered until {@link #release}. */
+  /// From now on nothing is answered until [#release].
   public void hold() {
     holding = true;
   }

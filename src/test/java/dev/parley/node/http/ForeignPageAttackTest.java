@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** A web page asks the node on its visitor's machine for its peers. */
+/// A web page asks the node on its visitor's machine for its peers.
 class ForeignPageAttackTest {
 
   @AutoClose

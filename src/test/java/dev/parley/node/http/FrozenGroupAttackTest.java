@@ -35,14 +35,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An admin floods a group with ops that count, until the node cannot replay it. */
+/// An admin floods a group with ops that count, until the node cannot replay it.
 @Tag("slow")
 class FrozenGroupAttackTest {
 
   private static final ChatKind GROUP = ChatKind.GROUP;
   private static final int MAX_OPS = 400;
 
-  /** More waiting ops than the writer releases without a replay. */
+  /// More waiting ops than the writer releases without a replay.
   private static final int FOR_A_REPLAY = 300;
 
   @TempDir Path directory;
@@ -214,13 +214,13 @@ class FrozenGroupAttackTest {
     return op(alice, OpType.REMOVE, bob.address(), head);
   }
 
-  /** Bob adds somebody. Returns the request that removes him and undoes that: it needs a replay. */
+  /// Bob adds somebody. Returns the request that removes him and undoes that: it needs a replay.
   private JsonObject undoBob() {
     bob.ops(chat, bob.json(op(bob, OpType.ADD, mallory.address(), head)));
     return new JsonObject().put("ops", JsonArray.of(alice.json(removeBob()))).put("undo", true);
   }
 
-  /** The creator signs a chain of ops. Nobody can make them void. */
+  /// The creator signs a chain of ops. Nobody can make them void.
   private void flood(int count) {
     List<SignedRecord> ops = new ArrayList<>();
     while (ops.size() < count) {
@@ -252,7 +252,7 @@ class FrozenGroupAttackTest {
         chat, target, type, Role.MEMBER, GROUP, Bytes.EMPTY, "", List.of(prev), signed);
   }
 
-  /** The op as a peer sends it. The store does not check signatures, so any will do. */
+  /// The op as a peer sends it. The store does not check signatures, so any will do.
   private MemberOp replicated(MemberOp op) {
     Signed by = op.signed();
     Signature signature = mallory.key.sign(by.version(), op.key().toArray());

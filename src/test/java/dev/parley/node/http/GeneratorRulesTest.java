@@ -9,13 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * Rules for openapi.json that generated clients depend on. Without them, common generators make
- * clients that refuse valid responses, define a type twice, or require optional fields.
- */
+/// Rules for openapi.json that generated clients depend on. Without them, common generators make
+/// clients that refuse valid responses, define a type twice, or require optional fields.
 class GeneratorRulesTest {
 
-  /** The Python generator omits an answer of such a type, and throws when it comes. */
+  /// The Python generator omits an answer of such a type, and throws when it comes.
   private static final Set<String> REFINEMENTS = Set.of("allOf", "oneOf", "const", "if", "not");
 
   private final ApiDescription api = new ApiDescription();
@@ -36,7 +34,7 @@ class GeneratorRulesTest {
     assertThat(refined).isEmpty();
   }
 
-  /** The Go generator makes one type of each name, and stops at the second. */
+  /// The Go generator makes one type of each name, and stops at the second.
   @Test
   void no_two_components_share_a_name() {
     List<String> names = new ArrayList<>();
@@ -48,7 +46,7 @@ class GeneratorRulesTest {
     assertThat(names).hasSizeGreaterThan(50).doesNotHaveDuplicates();
   }
 
-  /** The TypeScript generator demands a field that has a default. Descriptions say it instead. */
+  /// The TypeScript generator demands a field that has a default. Descriptions say it instead.
   @Test
   void nothing_has_a_default() {
     List<String> defaults = new ArrayList<>();

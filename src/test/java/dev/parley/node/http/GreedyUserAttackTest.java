@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One user tries to take all the memory for requests and responses. */
+/// One user tries to take all the memory for requests and responses.
 @Tag("slow")
 class GreedyUserAttackTest {
 

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Somebody asks about groups that are not his: the answers must not depend on whether they exist.
- */
+/// Somebody asks about groups that are not his: the answers must not depend on whether they exist.
 class GroupDiscoveryAttackTest {
 
   private static final Bytes NONCE = Bytes.of(new byte[16]);

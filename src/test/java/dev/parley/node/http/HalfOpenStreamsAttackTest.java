@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One machine takes all places for streams, and then neither reads nor closes them. */
+/// One machine takes all places for streams, and then neither reads nor closes them.
 @NeedsLinux
 class HalfOpenStreamsAttackTest {
 

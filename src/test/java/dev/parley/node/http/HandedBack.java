@@ -9,12 +9,12 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/** The JSON of {@code POST /records}. */
+/// The JSON of `POST /records`.
 public final class HandedBack {
 
   private HandedBack() {}
 
-  /** A request with the records as a node lists them. */
+  /// A request with the records as a node lists them.
   public static JsonObject request(List<? extends SignedRecord> records) {
     JsonArray ops = new JsonArray();
     JsonArray messages = new JsonArray();
@@ -31,7 +31,7 @@ public final class HandedBack {
     return JsonObject.of("messages", messages, "ops", ops);
   }
 
-  /** For each record its code, or its status if it has none. */
+  /// For each record its code, or its status if it has none.
   public static List<String> results(JsonObject answer) {
     return answer.getJsonArray("results").stream()
         .map(JsonObject.class::cast)

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who runs a node, or stands before it, wants the keys of a page that this machine serves. */
+/// Who runs a node, or stands before it, wants the keys of a page that this machine serves.
 @Tag("slow")
 class HostileNodeAttackTest {
 
@@ -37,7 +37,7 @@ class HostileNodeAttackTest {
     await(vertx.close());
   }
 
-  /** The port of the page before a node that does what a test wants. */
+  /// The port of the page before a node that does what a test wants.
   private int before(Handler<HttpServerRequest> node) {
     return before("http", new HttpServerOptions(), node);
   }

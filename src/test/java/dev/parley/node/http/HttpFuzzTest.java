@@ -16,10 +16,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Random bytes and invalid requests: each gets a valid response or a closed connection, and nothing
- * reaches the writer.
- */
+/// Random bytes and invalid requests: each gets a valid response or a closed connection, and
+/// nothing reaches the writer.
 @Tag("slow")
 class HttpFuzzTest {
 
@@ -63,7 +61,7 @@ class HttpFuzzTest {
     }
   }
 
-  /** Requests of every kind, none of them properly signed. */
+  /// Requests of every kind, none of them properly signed.
   private List<byte[]> seeds(HttpTestUser user) {
     Message message =
         Message.dialog(user.address(), 0, "else", Bytes.EMPTY, user.unsigned(user.ts));

@@ -15,13 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/**
- * Measures the CPU time of a signed send, without that of the senders, with requests signed in
- * advance. Arguments: {@code real} or {@code fake} store, sends a round.
- */
+/// Measures the CPU time of a signed send, without that of the senders, with requests signed in
+/// advance. Arguments: `real` or `fake` store, sends a round.
 public final class HttpLoad {
 
-  /** What a round cost; the CPU times are those of one send. */
+  /// What a round cost; the CPU times are those of one send.
   public record Cost(double perSecond, double serverMicros, double senderMicros) {}
 
   private static final int CONNECTIONS = 8;
@@ -59,7 +57,7 @@ public final class HttpLoad {
     return IntStream.range(0, count).mapToObj(i -> request(user, peer, i)).toList();
   }
 
-  /** A signed send of 256 bytes; each number gives another text. */
+  /// A signed send of 256 bytes; each number gives another text.
   public static byte[] request(HttpTestUser user, Address peer, int number) {
     String text = "x".repeat(246) + String.format(Locale.ROOT, "%010d", number);
     Message message =
@@ -68,7 +66,7 @@ public final class HttpLoad {
         .getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Sends each list on a connection of its own. */
+  /// Sends each list on a connection of its own.
   public static Cost measure(HttpTestNode node, List<List<byte[]>> signed) {
     int sends = signed.stream().mapToInt(List::size).sum();
     OperatingSystemMXBean process =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** HTTP as different clients use it. */
+/// HTTP as different clients use it.
 class HttpProtocolTest {
 
   @AutoClose private static HttpTestNode node;

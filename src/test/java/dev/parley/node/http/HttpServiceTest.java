@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Starting and stopping the server, also several in one Vert.x. */
+/// Starting and stopping the server, also several in one Vert.x.
 class HttpServiceTest {
 
   private Vertx vertx;

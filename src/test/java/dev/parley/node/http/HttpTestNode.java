@@ -52,20 +52,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Only the HTTP server of a node, on a free port, with a real store or a {@link FaultyStore}. */
+/// Only the HTTP server of a node, on a free port, with a real store or a [FaultyStore].
 public final class HttpTestNode implements AutoCloseable {
 
   public final NodeId id;
   public final SigningKey key;
 
-  /** Is told of joins. */
+  /// Is told of joins.
   public final PrometheusMeterRegistry meters =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
-  /** The newest op that was made for each group. */
+  /// The newest op that was made for each group.
   public final Map<Hash, Hash> newestOps = new ConcurrentHashMap<>();
 
-  /** How much later than the machine's the clock of the HTTP side is. */
+  /// How much later than the machine's the clock of the HTTP side is.
   public final AtomicReference<Duration> later = new AtomicReference<>(Duration.ZERO);
 
   private final OperatorOptions operators;
@@ -91,7 +91,7 @@ public final class HttpTestNode implements AutoCloseable {
     BusCodec.registerAll(vertx.eventBus());
   }
 
-  /** A node that keeps records in {@code directory}. */
+  /// A node that keeps records in `directory`.
   public static HttpTestNode withStore(Path directory) {
     return withStore(directory, options());
   }
@@ -110,7 +110,7 @@ public final class HttpTestNode implements AutoCloseable {
     return withStore(store, options, operators, InstantSource.system());
   }
 
-  /** A node whose store and HTTP side go by this clock. */
+  /// A node whose store and HTTP side go by this clock.
   public static HttpTestNode withStore(
       StoreOptions store, HttpOptions options, OperatorOptions operators, InstantSource time) {
     HttpTestNode node = new HttpTestNode(operators);
@@ -118,7 +118,7 @@ public final class HttpTestNode implements AutoCloseable {
     return node.open(store, options);
   }
 
-  /** A node that sends push notifications. */
+  /// A node that sends push notifications.
   public static HttpTestNode withPush(Path directory, PushOptions push) {
     return withPush(
         StoreOptions.at(directory), options(), push, OperatorOptions.NONE, InstantSource.system());
@@ -136,14 +136,14 @@ public final class HttpTestNode implements AutoCloseable {
     return node.open(store, options);
   }
 
-  /** A node with a TURN server. */
+  /// A node with a TURN server.
   public static HttpTestNode withTurn(Path directory, HttpOptions options, TurnOptions turn) {
     HttpTestNode node = new HttpTestNode(OperatorOptions.NONE);
     node.turn = turn;
     return node.open(StoreOptions.at(directory), options);
   }
 
-  /** A node before a store that does what a test tells it to. */
+  /// A node before a store that does what a test tells it to.
   public static HttpTestNode with(FaultyStore store, HttpOptions options) {
     return with(store, options, OperatorOptions.NONE);
   }
@@ -156,7 +156,7 @@ public final class HttpTestNode implements AutoCloseable {
     return node;
   }
 
-  /** Starts only the HTTP server, without operators, on a Vert.x that the caller owns. */
+  /// Starts only the HTTP server, without operators, on a Vert.x that the caller owns.
   public static HttpService serve(
       Vertx vertx, HttpOptions options, NodeId id, InstantSource clock) {
     PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -174,7 +174,7 @@ public final class HttpTestNode implements AutoCloseable {
     return await(HttpService.open(vertx, options, meters, api));
   }
 
-  /** Two instances on a free port, without limits on how often a test may call. */
+  /// Two instances on a free port, without limits on how often a test may call.
   public static HttpOptions options() {
     return HttpOptions.defaults()
         .listenOn("127.0.0.1", 0)
@@ -182,7 +182,7 @@ public final class HttpTestNode implements AutoCloseable {
         .withRates(RateLimit.OFF, RateLimit.OFF);
   }
 
-  /** The same, with a listener for the metrics. */
+  /// The same, with a listener for the metrics.
   public static HttpOptions optionsWithMetrics() {
     return options().withOperations(new HttpOptions.OperationsListener("127.0.0.1", 0));
   }
@@ -195,7 +195,7 @@ public final class HttpTestNode implements AutoCloseable {
     return server.operationsPort();
   }
 
-  /** A request to the listener for the metrics. */
+  /// A request to the listener for the metrics.
   public HttpRequest.Builder operations(String path) {
     return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + operationsPort() + path));
   }
@@ -208,17 +208,17 @@ public final class HttpTestNode implements AutoCloseable {
     return (baseUrl == null ? "http://127.0.0.1:" + port() : baseUrl) + pathAndQuery;
   }
 
-  /** A router for the server of an application. */
+  /// A router for the server of an application.
   public Router router() {
     return server.router();
   }
 
-  /** Lets users call the server of an application. */
+  /// Lets users call the server of an application.
   public void servedAt(String url) {
     baseUrl = url;
   }
 
-  /** Lets users call with another client, such as one that trusts the node's certificate. */
+  /// Lets users call with another client, such as one that trusts the node's certificate.
   public void servedAt(String url, HttpClient by) {
     baseUrl = url;
     client = by;
@@ -244,27 +244,27 @@ public final class HttpTestNode implements AutoCloseable {
     return api.pushWarnings();
   }
 
-  /** The code for the first operator. */
+  /// The code for the first operator.
   public String operatorCode() {
     return api.operatorCode();
   }
 
-  /** A peer-to-peer side beside it. */
+  /// A peer-to-peer side beside it.
   public FakeNetwork network() {
     return FakeNetwork.on(vertx, addresses());
   }
 
-  /** Answers operators' commands in place of a peer-to-peer side. */
+  /// Answers operators' commands in place of a peer-to-peer side.
   public void peers(Handler<Message<PeerCommand>> answer) {
     await(vertx.eventBus().consumer(addresses().peers(), answer).completion());
   }
 
-  /** An event feed beside it. */
+  /// An event feed beside it.
   public FakeFeed feed() {
     return FakeFeed.on(vertx, addresses());
   }
 
-  /** Stores records as if clients had sent them, and waits until they are stored. */
+  /// Stores records as if clients had sent them, and waits until they are stored.
   public void store(List<SignedRecord> records) {
     store(records, Submission.Source.LOCAL);
   }
@@ -276,7 +276,7 @@ public final class HttpTestNode implements AutoCloseable {
     assertThat(outcomes.outcomes()).allMatch(outcome -> outcome.status() == Outcome.Status.STORED);
   }
 
-  /** Where the bytes of files are. */
+  /// Where the bytes of files are.
   public FileDirectory files() {
     return files;
   }
@@ -317,7 +317,7 @@ public final class HttpTestNode implements AutoCloseable {
     return await(HttpService.open(vertx, options, registry, api));
   }
 
-  /** With the first requests, event loops load the classes that they run. */
+  /// With the first requests, event loops load the classes that they run.
   private void warmUp() {
     PrometheusMeterRegistry unread = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     server = serve(options(), PushOptions.DEFAULT, TurnOptions.NONE, unread);
@@ -331,7 +331,7 @@ public final class HttpTestNode implements AutoCloseable {
     await(server.close());
   }
 
-  /** Stops, and fails if an event loop was blocked meanwhile. */
+  /// Stops, and fails if an event loop was blocked meanwhile.
   @Override
   public void close() {
     await(server.close());

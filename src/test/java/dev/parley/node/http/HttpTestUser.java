@@ -41,13 +41,13 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** An HTTP client with its own signing code, which a test can make sign wrongly. */
+/// An HTTP client with its own signing code, which a test can make sign wrongly.
 public final class HttpTestUser {
 
   static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  /** An answer. */
+  /// An answer.
   public record Reply(int status, String body, HttpResponse<String> response) {
 
     public JsonObject json() {
@@ -72,7 +72,7 @@ public final class HttpTestUser {
   public long ts = System.currentTimeMillis();
   public int version = SigningString.PLAIN;
 
-  /** If set, it is sent as {@code wait} with each write whose path has none. */
+  /// If set, it is sent as `wait` with each write whose path has none.
   public String wait;
 
   private Address claimed;
@@ -90,7 +90,7 @@ public final class HttpTestUser {
     return claimed == null ? key.address() : claimed;
   }
 
-  /** A forger, who signs with this key and names another user. */
+  /// A forger, who signs with this key and names another user.
   public HttpTestUser claiming(Address other) {
     HttpTestUser forger = new HttpTestUser(node, key);
     forger.claimed = other;
@@ -127,7 +127,7 @@ public final class HttpTestUser {
     return post("/groups/" + chat + "/messages", body, headers(message));
   }
 
-  /** A control message for {@link #send(Message)}. */
+  /// A control message for [#send(Message)].
   public Message message(Address peer, Directive directive) {
     return message(peer, 17, directive);
   }
@@ -136,18 +136,18 @@ public final class HttpTestUser {
     return Message.dialog(peer, type, "", Bytes.of(new byte[] {1}), directive, unsigned(++ts));
   }
 
-  /** A text for {@link #send(Message)}. */
+  /// A text for [#send(Message)].
   public Message message(Hash chat, ChatKind kind, Directive directive) {
     return Message.group(chat, kind, 0, "hi", Bytes.EMPTY, directive, unsigned(++ts));
   }
 
-  /** A large ephemeral message in a dialog, like the signalling of a call. */
+  /// A large ephemeral message in a dialog, like the signalling of a call.
   public Message ephemeral(Address peer, Address... to) {
     return Message.dialog(
         peer, 21, "", Bytes.of(new byte[40_000]), ephemeralFor(to), unsigned(++ts));
   }
 
-  /** A large ephemeral message in a group. */
+  /// A large ephemeral message in a group.
   public Message ephemeral(Hash group, Address... to) {
     return Message.group(
         group,
@@ -167,9 +167,7 @@ public final class HttpTestUser {
     return sendIf(message, null);
   }
 
-  /**
-   * @param conditions null for none
-   */
+  /// @param conditions null for none
   public Reply sendIf(Message message, JsonObject conditions) {
     JsonObject body =
         JsonObject.of(
@@ -185,14 +183,14 @@ public final class HttpTestUser {
         : post(chat + "/messages", body.put("text", message.text()).encode(), headers(message));
   }
 
-  /** The ids in a list of messages. */
+  /// The ids in a list of messages.
   public List<Hash> listed(String path) {
     return get(path).json().getJsonArray("messages").stream()
         .map(json -> Hash.parse(((JsonObject) json).getString("msg_id")))
         .toList();
   }
 
-  /** Creates a group or channel, and adds members. */
+  /// Creates a group or channel, and adds members.
   public Hash found(ChatKind kind, Terms terms, HttpTestUser... members) {
     Bytes nonce = Bytes.of(ByteBuffer.allocate(16).putLong(++ts).array());
     Hash chat = Ids.groupChat(address(), kind, nonce);
@@ -276,18 +274,18 @@ public final class HttpTestUser {
     return call("GET", path, null, requestHeaders("GET", path, "", ++ts));
   }
 
-  /** A request that stores no record, with a body or null. */
+  /// A request that stores no record, with a body or null.
   public Reply signed(String method, String path, String body) {
     String full = method.equals("GET") ? path : withWait(path);
     return call(method, full, body, requestHeaders(method, full, body == null ? "" : body, ++ts));
   }
 
-  /** Uploads a piece or a list. */
+  /// Uploads a piece or a list.
   public Reply put(String path, byte[] bytes) {
     return put(path, bytes, bytes);
   }
 
-  /** The same with a signature of other bytes. */
+  /// The same with a signature of other bytes.
   public Reply put(String path, byte[] bytes, byte[] signed) {
     HttpRequest.Builder request = binary("PUT", path, signed);
     request.header("Content-Type", "application/octet-stream");
@@ -295,7 +293,7 @@ public final class HttpTestUser {
         node.client(), request.PUT(HttpRequest.BodyPublishers.ofByteArray(bytes)).build());
   }
 
-  /** Downloads a piece or a list, and offers to take it compressed. */
+  /// Downloads a piece or a list, and offers to take it compressed.
   public HttpResponse<byte[]> download(String path) {
     HttpRequest request =
         binary("GET", path, new byte[0]).header("Accept-Encoding", "gzip").build();
@@ -361,7 +359,7 @@ public final class HttpTestUser {
 
   // Signing.
 
-  /** Makes the next signatures fresh again. */
+  /// Makes the next signatures fresh again.
   public HttpTestUser now() {
     ts = Math.max(ts, System.currentTimeMillis());
     return this;
@@ -398,7 +396,7 @@ public final class HttpTestUser {
     return headers;
   }
 
-  /** A record's claims before there is a signature. */
+  /// A record's claims before there is a signature.
   public Signed unsigned(long time) {
     return new Signed(address(), time, node.id, version, null, 0);
   }
@@ -419,7 +417,7 @@ public final class HttpTestUser {
     return json(op(chat, OpType.SET_TITLE, address(), Role.MEMBER, kind, Bytes.EMPTY, title, ++ts));
   }
 
-  /** An op that names the newest one that anybody has made for this group in the test. */
+  /// An op that names the newest one that anybody has made for this group in the test.
   public MemberOp op(
       Hash chat,
       OpType type,

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One client opens as many connections as it can, and leaves them idle. */
+/// One client opens as many connections as it can, and leaves them idle.
 class IdleConnectionsAttackTest {
 
   private static final String REQUEST = "GET /health/live HTTP/1.1\r\nhost: localhost\r\n\r\n";

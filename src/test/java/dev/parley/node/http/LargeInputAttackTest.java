@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Input above the limits is refused before it takes memory. */
+/// Input above the limits is refused before it takes memory.
 @Tag("slow")
 class LargeInputAttackTest {
 

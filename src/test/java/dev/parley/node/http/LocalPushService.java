@@ -21,26 +21,26 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** A push service on this machine, to which the name of a public one leads. */
+/// A push service on this machine, to which the name of a public one leads.
 final class LocalPushService implements AutoCloseable {
 
   static final String HOST = "push.example.org";
 
-  /** The same service under a name of Apple. */
+  /// The same service under a name of Apple.
   static final String APPLE = "web.push.apple.com";
 
-  /** What came. */
+  /// What came.
   record Notification(String path, MultiMap headers, int length) {}
 
   final Queue<Notification> notifications = new ConcurrentLinkedQueue<>();
 
-  /** The statuses of the next responses, each with Apple's form of a reason. */
+  /// The statuses of the next responses, each with Apple's form of a reason.
   final Queue<Integer> failures = new ConcurrentLinkedQueue<>();
 
-  /** Path of a subscription that has ended. */
+  /// Path of a subscription that has ended.
   static final String GONE = "/gone";
 
-  /** Path that leads to another one. */
+  /// Path that leads to another one.
   static final String REDIRECT = "/redirect";
 
   private final Vertx vertx = Vertx.vertx();
@@ -89,7 +89,7 @@ final class LocalPushService implements AutoCloseable {
         });
   }
 
-  /** Options with which a node reaches it, and does not wait. */
+  /// Options with which a node reaches it, and does not wait.
   PushOptions options(Path directory) {
     return OptionsEditor.with(
         PushOptions.DEFAULT

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A stranger tries to fill the disk of an open node, with a new key for each message. */
+/// A stranger tries to fill the disk of an open node, with a new key for each message.
 @Tag("slow")
 class ManyKeysAttackTest {
 
@@ -200,7 +200,7 @@ class ManyKeysAttackTest {
     operator = new HttpTestUser(node, operatorKey);
   }
 
-  /** The answer to the last of five large messages. */
+  /// The answer to the last of five large messages.
   private Reply flood() {
     return IntStream.range(0, 5)
         .mapToObj(_ -> new HttpTestUser(node).send(operator.address(), LARGE))

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clients with made-up paths and peers with made-up ids cannot fill the metrics. */
+/// Clients with made-up paths and peers with made-up ids cannot fill the metrics.
 @Tag("slow")
 class MetricLabelsAttackTest {
 

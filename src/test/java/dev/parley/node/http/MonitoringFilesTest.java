@@ -18,11 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Every series that the dashboard and the alert rules ask for is one that a node has. Prometheus
- * itself tries the rules: {@code promtool test rules
- * src/test/deployment/prometheus/alerts_test.yml}.
- */
+/// Every series that the dashboard and the alert rules ask for is one that a node has. Prometheus
+/// itself tries the rules: `promtool test rules src/test/deployment/prometheus/alerts_test.yml`.
 class MonitoringFilesTest {
 
   private static final Path ALERTS = Path.of("conf", "alerts.yml");
@@ -109,7 +106,7 @@ class MonitoringFilesTest {
     return queries;
   }
 
-  /** The series of a query that the metrics lack. */
+  /// The series of a query that the metrics lack.
   private static TreeSet<String> missing(String query, String metrics) {
     TreeSet<String> missing = new TreeSet<>();
     Matcher selector = SELECTOR.matcher(query);

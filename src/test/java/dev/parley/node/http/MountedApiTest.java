@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The API on the server of an application, below the prefix /chat. */
+/// The API on the server of an application, below the prefix /chat.
 @Tag("slow")
 class MountedApiTest {
 
@@ -367,7 +367,7 @@ class MountedApiTest {
     mount(new DeploymentOptions(), first);
   }
 
-  /** Deploys an application whose server compresses, and speaks HTTP/2 too. */
+  /// Deploys an application whose server compresses, and speaks HTTP/2 too.
   private void mount(DeploymentOptions options, Consumer<Router> first) {
     deployment =
         await(
@@ -394,7 +394,7 @@ class MountedApiTest {
             new HttpClientOptions().setProtocolVersion(version).setHttp2ClearTextUpgrade(false));
   }
 
-  /** A client of HTTP/2 whose flow control lets no byte of a body pass. */
+  /// A client of HTTP/2 whose flow control lets no byte of a body pass.
   private void connectWithoutReading() {
     HttpClientOptions options =
         new HttpClientOptions()

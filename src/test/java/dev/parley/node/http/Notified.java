@@ -10,12 +10,12 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 
-/** A user with a browser that gets notifications, and a friend who writes to him. */
+/// A user with a browser that gets notifications, and a friend who writes to him.
 record Notified(LocalPushService service, HttpTestUser user, HttpTestUser friend, String path) {
 
   static final String ENDPOINT = "https://" + LocalPushService.HOST;
 
-  /** Returns when notifications come. */
+  /// Returns when notifications come.
   static Notified at(LocalPushService service, HttpTestNode node, String path) {
     Notified notified =
         new Notified(
@@ -74,11 +74,9 @@ record Notified(LocalPushService service, HttpTestUser user, HttpTestUser friend
     await().until(() -> count() > before);
   }
 
-  /**
-   * Checks that an action brings no notification.
-   *
-   * @param marker gets some before and after it, which take the same way
-   */
+  /// Checks that an action brings no notification.
+  ///
+  /// @param marker gets some before and after it, which take the same way
   void getsNoneBy(Runnable action, Notified marker) {
     marker.writeAndAwait();
     marker.writeAndAwait();

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** openapi.json is complete, and its examples are valid. */
+/// openapi.json is complete, and its examples are valid.
 class OpenApiTest {
 
   private final ApiDescription api = new ApiDescription();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Others send what only an operator may, or what an operator sent before. */
+/// Others send what only an operator may, or what an operator sent before.
 class OperatorRequestAttackTest {
 
   private final SigningKey key = SigningKey.random();

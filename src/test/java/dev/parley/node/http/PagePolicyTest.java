@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The web client is alone on its origin, and runs nothing but its own scripts. */
+/// The web client is alone on its origin, and runs nothing but its own scripts.
 class PagePolicyTest {
 
   private static final Pattern FILE = Pattern.compile("(?:href|src)=\"(client/[^\"]+)\"");

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The pages and files for browsers. */
+/// The pages and files for browsers.
 @Tag("slow")
 class PagesTest {
 
@@ -69,7 +69,7 @@ class PagesTest {
     assertThat(again.body()).isEmpty();
   }
 
-  /** New connections go to the event loops in turn. */
+  /// New connections go to the event loops in turn.
   @ParameterizedTest
   @ValueSource(strings = {"/api/scalar.js", "/openapi.json"})
   void each_event_loop_sends_large_pages(String path) throws Exception {

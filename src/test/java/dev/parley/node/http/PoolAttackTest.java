@@ -37,10 +37,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * A peer without the pool's secret, such as a member's node at home or the thief of a backup, wants
- * the push endpoints and device codes that the pool shares, or wants to change them.
- */
+/// A peer without the pool's secret, such as a member's node at home or the thief of a backup,
+/// wants the push endpoints and device codes that the pool shares, or wants to change them.
 @ExtendWith(VertxExtension.class)
 class PoolAttackTest {
 
@@ -184,7 +182,7 @@ class PoolAttackTest {
         });
   }
 
-  /** Returns when the honest node, which connects after the attacker, has got the endpoints. */
+  /// Returns when the honest node, which connects after the attacker, has got the endpoints.
   private void tellThePool() {
     connect(other.host(), one.host());
     await()

@@ -20,7 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
-/** Options of the nodes of a pool, and requests that go to a node of the test's choice. */
+/// Options of the nodes of a pool, and requests that go to a node of the test's choice.
 final class PoolNodes {
 
   static final String SECRET = "the secret of the nodes in this test";
@@ -37,7 +37,7 @@ final class PoolNodes {
     return HttpTestUser.exchange(request(node, path).build());
   }
 
-  /** The same as a proxy would send it. */
+  /// The same as a proxy would send it.
   static Reply getForwarded(Parley node, String path) {
     return HttpTestUser.exchange(
         request(node, path).header("X-Forwarded-For", "192.0.2.1").build());
@@ -56,7 +56,7 @@ final class PoolNodes {
     return send(node, key, method, path, body, ts, text);
   }
 
-  /** Sends the message with which a new device asks for a user's keys. */
+  /// Sends the message with which a new device asks for a user's keys.
   static Reply askForKeys(Parley node, SigningKey key, Address meeting) {
     long ts = System.currentTimeMillis();
     byte[] control = new byte[64];

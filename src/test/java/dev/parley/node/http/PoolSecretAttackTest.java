@@ -26,12 +26,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every backup has a node's key, so being a node of the roster must not open the pool. */
+/// Every backup has a node's key, so being a node of the roster must not open the pool.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class PoolSecretAttackTest {
 
-  /** How a private P-256 key begins, as PKCS #8 in base64url. */
+  /// How a private P-256 key begins, as PKCS #8 in base64url.
   private static final String PRIVATE_KEY_PREFIX = "MEECAQAwEwYHKoZIzj0CAQ";
 
   @Test

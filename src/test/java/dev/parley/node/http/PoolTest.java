@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes of one pool share what is no record. Each request goes to a node of its own. */
+/// Three nodes of one pool share what is no record. Each request goes to a node of its own.
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PoolTest {
@@ -50,7 +50,7 @@ class PoolTest {
   private TestNetwork network;
   private SigningKey friend;
 
-  /** Somebody with a browser, whose endpoint ends with the person's address. */
+  /// Somebody with a browser, whose endpoint ends with the person's address.
   private final class Person {
 
     final SigningKey key = member();
@@ -77,7 +77,7 @@ class PoolTest {
       return await(sender.send(to, Draft.text("hi"), WriteConcern.COMMITTED));
     }
 
-    /** Returns when the person has got the push for a new message. */
+    /// Returns when the person has got the push for a new message.
     void isNotified() {
       long before = pushes();
       String id = getsMessage().key().toHex();
@@ -121,7 +121,7 @@ class PoolTest {
     return key;
   }
 
-  /** Waits until each node reaches all others. */
+  /// Waits until each node reaches all others.
   private void awaitPool() {
     for (String name : nodes.keySet()) {
       Person probe = new Person();
@@ -130,7 +130,7 @@ class PoolTest {
     }
   }
 
-  /** A subscriber whom a node follows: that begins a moment after the subscription. */
+  /// A subscriber whom a node follows: that begins a moment after the subscription.
   private Person subscriber(String at) {
     Person person = new Person();
     person.subscribe(at);

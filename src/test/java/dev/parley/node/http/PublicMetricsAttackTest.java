@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A stranger asks for the metrics. Through a plain proxy, the request looks like a local one. */
+/// A stranger asks for the metrics. Through a plain proxy, the request looks like a local one.
 class PublicMetricsAttackTest {
 
   @Test

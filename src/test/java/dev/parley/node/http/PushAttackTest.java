@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Users who want the node to send requests to others, and strangers who want to be noticed. */
+/// Users who want the node to send requests to others, and strangers who want to be noticed.
 @Tag("slow")
 class PushAttackTest {
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a node deals with push services: their rules, their failures, and test pushes. */
+/// How a node deals with push services: their rules, their failures, and test pushes.
 @Tag("slow")
 class PushDeliveryTest {
 

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who gets notifications of what. Every response is also checked against openapi.json. */
+/// Who gets notifications of what. Every response is also checked against openapi.json.
 @Tag("slow")
 class PushTest {
 
@@ -366,7 +366,7 @@ class PushTest {
     alice.getsOneBy(() -> mention(alice.friend(), group, ChatKind.GROUP, to));
   }
 
-  /** Creates a chat of a user and Bob, with the user's friend as its admin. */
+  /// Creates a chat of a user and Bob, with the user's friend as its admin.
   private Hash mutedGroup(Notified member, ChatKind kind) {
     Terms terms = kind == ChatKind.CHANNEL ? Terms.NONE.with(Term.RESPONSES) : Terms.NONE;
     Hash group = member.friend().found(kind, terms, member.user(), bob);

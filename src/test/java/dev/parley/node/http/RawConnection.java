@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** A socket for requests that no HTTP client sends. */
+/// A socket for requests that no HTTP client sends.
 public final class RawConnection implements AutoCloseable {
 
   private final Socket socket;
@@ -51,7 +51,7 @@ public final class RawConnection implements AutoCloseable {
     }
   }
 
-  /** Says that nothing more will come. */
+  /// Says that nothing more will come.
   void closeOutput() {
     try {
       socket.shutdownOutput();
@@ -60,7 +60,7 @@ public final class RawConnection implements AutoCloseable {
     }
   }
 
-  /** Whether more can be written: false once the other side has closed for good. */
+  /// Whether more can be written: false once the other side has closed for good.
   boolean tryWrite(String text) {
     try {
       write(text);
@@ -70,7 +70,7 @@ public final class RawConnection implements AutoCloseable {
     }
   }
 
-  /** All that comes until the other side closes. */
+  /// All that comes until the other side closes.
   public String readAll() {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     try {
@@ -81,7 +81,7 @@ public final class RawConnection implements AutoCloseable {
     return all.toString(StandardCharsets.ISO_8859_1);
   }
 
-  /** Whether something came already. */
+  /// Whether something came already.
   boolean hasAnswer() {
     try {
       return input.available() > 0;
@@ -90,7 +90,7 @@ public final class RawConnection implements AutoCloseable {
     }
   }
 
-  /** One answer that declares its length. */
+  /// One answer that declares its length.
   public String readAnswer() {
     try {
       InputStream in = input;

@@ -36,10 +36,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The header that makes a request wait for a record, used honestly, to probe for the records of
- * others, and to tie up the node. A request that waits shows itself by a query to the peers.
- */
+/// The header that makes a request wait for a record, used honestly, to probe for the records of
+/// others, and to tie up the node. A request that waits shows itself by a query to the peers.
 @Tag("slow")
 class ReadYourWritesAttackTest {
 
@@ -183,7 +181,7 @@ class ReadYourWritesAttackTest {
     network.says(NetworkState.ALONE);
   }
 
-  /** A message to oneself, as a sibling has stamped it. */
+  /// A message to oneself, as a sibling has stamped it.
   private static Message atSibling(HttpTestUser author, String text) {
     Function<Signature, Message> signed =
         signature ->

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node tells a load balancer when it starts and stops. */
+/// What a node tells a load balancer when it starts and stops.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class ReadinessTest {

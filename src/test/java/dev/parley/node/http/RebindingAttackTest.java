@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A web page calls the node on its visitor's machine, also by a name that leads there. */
+/// A web page calls the node on its visitor's machine, also by a name that leads there.
 class RebindingAttackTest {
 
   @AutoClose

@@ -8,10 +8,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Somebody hides a script in a request, or in a link that others follow, and hopes that the page
- * repeats it. A cache in between would hand that page to everybody.
- */
+/// Somebody hides a script in a request, or in a link that others follow, and hopes that the page
+/// repeats it. A cache in between would hand that page to everybody.
 class ReflectedRequestAttackTest {
 
   private static final String SCRIPT = "\"><script>evil7()</script>";

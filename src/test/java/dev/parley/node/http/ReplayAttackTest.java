@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody who has seen a request repeats it, without effect. */
+/// Somebody who has seen a request repeats it, without effect.
 @Tag("slow")
 class ReplayAttackTest {
 
@@ -44,7 +44,7 @@ class ReplayAttackTest {
     }
   }
 
-  /** A record is public, so its author must not pay for those who send it again for ever. */
+  /// A record is public, so its author must not pay for those who send it again for ever.
   @Test
   void old_records_neither_change_anything_nor_use_up_the_limit_of_their_author() {
     HttpOptions options = HttpTestNode.options().withRates(new RateLimit(1, 5), RateLimit.OFF);
@@ -124,7 +124,7 @@ class ReplayAttackTest {
     }
   }
 
-  /** The other signature of the same text: s replaced by the order minus s. */
+  /// The other signature of the same text: s replaced by the order minus s.
   static Bytes malleated(Signature signature) {
     byte[] bytes = signature.toArray();
     BigInteger s = new BigInteger(1, Arrays.copyOfRange(bytes, 32, 64));

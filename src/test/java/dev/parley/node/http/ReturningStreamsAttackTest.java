@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** All clients come back at the same moment, as after a restart, and some are gone again. */
+/// All clients come back at the same moment, as after a restart, and some are gone again.
 @Tag("slow")
 class ReturningStreamsAttackTest {
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A client that got no response to a write repeats it an hour later. */
+/// A client that got no response to a write repeats it an hour later.
 @Tag("slow")
 class SendingAgainTest {
 

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Connections that send almost nothing are closed, and others are served meanwhile. */
+/// Connections that send almost nothing are closed, and others are served meanwhile.
 @Tag("slow")
 class SlowlorisAttackTest {
 
@@ -99,7 +99,7 @@ class SlowlorisAttackTest {
     }
   }
 
-  /** Sends a little again and again, for as long as the other side lets it. */
+  /// Sends a little again and again, for as long as the other side lets it.
   private static void drip(RawConnection connection, String drop) {
     Thread dripping =
         new Thread(() -> {

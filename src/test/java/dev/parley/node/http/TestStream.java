@@ -13,12 +13,12 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** The event stream of a user, read from a socket whose pace a test decides. */
+/// The event stream of a user, read from a socket whose pace a test decides.
 public final class TestStream implements AutoCloseable {
 
   private static final int PATIENCE_MS = 20_000;
 
-  /** What the node wrote up to an empty line. Members that it did not write are null. */
+  /// What the node wrote up to an empty line. Members that it did not write are null.
   public record Block(String id, String kind, JsonObject data, String text) {
 
     static Block parse(String text) {
@@ -52,18 +52,14 @@ public final class TestStream implements AutoCloseable {
     write(request);
   }
 
-  /**
-   * Asks for the stream of a user where he was, or where he is if {@code after} is null. Does not
-   * wait for the answer.
-   */
+  /// Asks for the stream of a user where he was, or where he is if `after` is null. Does not wait
+  /// for the answer.
   public static TestStream open(HttpTestUser user, String after) {
     return open(user.node, request(user, after));
   }
 
-  /**
-   * The same with a small receive buffer, so that the node soon notices a client that does not
-   * read. Not for long streams of small events: Linux then drops segments, and TCP backs off.
-   */
+  /// The same with a small receive buffer, so that the node soon notices a client that does not
+  /// read. Not for long streams of small events: Linux then drops segments, and TCP backs off.
   static TestStream openWithSmallBuffer(HttpTestUser user, String after) {
     try {
       Socket socket = new Socket();
@@ -74,7 +70,7 @@ public final class TestStream implements AutoCloseable {
     }
   }
 
-  /** Opens a new stream from another address of the loopback network. */
+  /// Opens a new stream from another address of the loopback network.
   static TestStream openFrom(String ip, HttpTestUser user) throws IOException {
     Socket socket = new Socket();
     socket.bind(new InetSocketAddress(ip, 0));
@@ -106,7 +102,7 @@ public final class TestStream implements AutoCloseable {
     return request.append("\r\n").toString();
   }
 
-  /** The lines before the first event. */
+  /// The lines before the first event.
   public String head() {
     if (head == null) {
       head = readHead();
@@ -122,7 +118,7 @@ public final class TestStream implements AutoCloseable {
     }
   }
 
-  /** The next event; comments and the state of the node are passed over. */
+  /// The next event; comments and the state of the node are passed over.
   public Block next() {
     Block block = nextBlock();
     while (block.kind() == null || block.kind().equals("node")) {
@@ -131,7 +127,7 @@ public final class TestStream implements AutoCloseable {
     return block;
   }
 
-  /** The next block of lines, also one without an event. */
+  /// The next block of lines, also one without an event.
   public Block nextBlock() {
     assertThat(head()).startsWith("HTTP/1.1 200");
     try {
@@ -150,7 +146,7 @@ public final class TestStream implements AutoCloseable {
     }
   }
 
-  /** Reads until the node closes the connection. Returns what came, in chunks. */
+  /// Reads until the node closes the connection. Returns what came, in chunks.
   public String readToEnd() {
     try {
       return new String(input.readAllBytes(), StandardCharsets.UTF_8);

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clients open event streams and do not read them. */
+/// Clients open event streams and do not read them.
 @Tag("slow")
 class UnreadStreamAttackTest {
 

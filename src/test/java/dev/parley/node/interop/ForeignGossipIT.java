@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Records that go over the mesh between a node and foreigners. */
+/// Records that go over the mesh between a node and foreigners.
 @Tag("release")
 class ForeignGossipIT {
 

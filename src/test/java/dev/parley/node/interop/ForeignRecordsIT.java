@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Records as somebody makes them who has the description and no code of ours. */
+/// Records as somebody makes them who has the description and no code of ours.
 @Tag("release")
 class ForeignRecordsIT {
 
@@ -83,7 +83,7 @@ class ForeignRecordsIT {
         .orElseThrow();
   }
 
-  /** The fields of an op by the names that they have on the wire. */
+  /// The fields of an op by the names that they have on the wire.
   private static JsonObject fields(JsonObject op, String origin) {
     JsonObject fields =
         new JsonObject().put("origin", origin).put("sv", op.getValue("sig_version"));
@@ -136,7 +136,7 @@ class ForeignRecordsIT {
         .orElseThrow();
   }
 
-  /** The fields of a record by the names that they have on the wire. */
+  /// The fields of a record by the names that they have on the wire.
   private static JsonObject fields(JsonObject vector, String origin, JsonObject author) {
     JsonObject fields = new JsonObject();
     for (var field : vector.getJsonObject("fields")) {

@@ -24,22 +24,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node and a foreigner compare what they hold: each asks, each answers. */
+/// A node and a foreigner compare what they hold: each asks, each answers.
 @Order(2)
 @Tag("release")
 class ForeignSyncIT {
 
   private static final long HOUR = 3_600_000;
 
-  /** A request for the cutoff of messages. */
+  /// A request for the cutoff of messages.
   private static final String CUTOFF = "a1664375746f6666a166646f6d61696e00";
 
-  /** A request for digests of messages, up to the array of its ranges. */
+  /// A request for digests of messages, up to the array of its ranges.
   private static final String DIGESTS = "a16744696765737473a266646f6d61696e006672616e676573";
 
   private static final String EVERYTHING = "82404180";
 
-  /** A Hello and a Push of one identity, as a node sent them. These bytes must never change. */
+  /// A Hello and a Push of one identity, as a node sent them. These bytes must never change.
   private static final String HELLO =
       "a16548656c6c6fa2656e6f6e636550abe888c7d6cf5aae8f8a13a86da90211666375746f66661b000001"
           + "a21526e400";
@@ -52,7 +52,7 @@ class ForeignSyncIT {
           + "1c78f6b76d49d8e9acf44ced647b0cafdbb675ca4f59e950372ae2b86b0063686c631b019b76daa80000"
           + "00";
 
-  /** Enough that a node splits a range in which both sides have as many records. */
+  /// Enough that a node splits a range in which both sides have as many records.
   private static final int SHARED = 4_200;
 
   private final Users users = new Users();
@@ -159,7 +159,7 @@ class ForeignSyncIT {
     }
   }
 
-  /** An empty foreigner asks with Scan, and one that has a record with Fetch. */
+  /// An empty foreigner asks with Scan, and one that has a record with Fetch.
   @ParameterizedTest
   @CsvSource({"JS2, 0, 80", "JS3, 1, 0"})
   void a_large_result_of_the_node_is_split_into_several_answers(
@@ -331,7 +331,7 @@ class ForeignSyncIT {
     return foreigner.exchange(node, Stream.of(frames).map(HexFormat.of()::parseHex).toList());
   }
 
-  /** Gives both sides the same thousands of messages, and each a few more among them. */
+  /// Gives both sides the same thousands of messages, and each a few more among them.
   private void shareAllBut(JsNode foreigner, int few) {
     long now = System.currentTimeMillis();
     // A third has one hlc, a third is a millisecond apart, and a third is spread over ten days.
@@ -352,7 +352,7 @@ class ForeignSyncIT {
         .toList();
   }
 
-  /** Messages of the last days, some on both sides, some on one. */
+  /// Messages of the last days, some on both sides, some on one.
   private void fill(JsNode foreigner, int here, int there) {
     for (int i = 0; i < here; i++) {
       String text = "of the node " + i;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** js-libp2p dials the HTTP port of a node that has no other. */
+/// js-libp2p dials the HTTP port of a node that has no other.
 @Tag("release")
 class ForeignWebSocketIT {
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A foreigner that sends what nobody signed. */
+/// A foreigner that sends what nobody signed.
 @Tag("slow")
 class ForgedRecordsAttackIT {
 

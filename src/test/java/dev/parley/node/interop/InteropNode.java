@@ -43,7 +43,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.awaitility.core.ThrowingRunnable;
 
-/** A complete node with a blocking API, for tests against other implementations. */
+/// A complete node with a blocking API, for tests against other implementations.
 final class InteropNode implements AutoCloseable {
 
   private final Vertx vertx;
@@ -72,7 +72,7 @@ final class InteropNode implements AutoCloseable {
     return new InteropNode(vertx, loops, await(Parley.create(vertx, options)));
   }
 
-  /** Where peers reach it, with its id at the end. */
+  /// Where peers reach it, with its id at the end.
   Multiaddr address() {
     return Multiaddr.parse(parley.peerAddresses().getFirst());
   }
@@ -86,12 +86,12 @@ final class InteropNode implements AutoCloseable {
     return ParleyClient.create(vertx, ClientOptions.of(url, user));
   }
 
-  /** Puts a record into the store as if it had been written here a while ago. */
+  /// Puts a record into the store as if it had been written here a while ago.
   void hold(SigningKey author, long age, Function<Signed, ? extends SignedRecord> content) {
     hold(List.of(written(author, System.currentTimeMillis() - age, content)));
   }
 
-  /** A record as if it had been written here at that time. It is not stored. */
+  /// A record as if it had been written here at that time. It is not stored.
   SignedRecord written(
       SigningKey author, long ts, Function<Signed, ? extends SignedRecord> content) {
     return new RequestSigner(author, SigningString.PLAIN, parley.peerId())
@@ -99,7 +99,7 @@ final class InteropNode implements AutoCloseable {
         .withHlc(Hlc.of(ts, 0));
   }
 
-  /** Puts records into the store as they are. */
+  /// Puts records into the store as they are.
   void hold(List<SignedRecord> records) {
     Submission submission = new Submission(records, Source.REPLICA, false);
     Future<Message<Outcomes>> stored =
@@ -107,7 +107,7 @@ final class InteropNode implements AutoCloseable {
     await(stored);
   }
 
-  /** The encodings of all records of a domain, by their keys. */
+  /// The encodings of all records of a domain, by their keys.
   List<String> records(Domain domain) {
     return ask(new SyncQuery.Scan(domain, Range.ALL, Integer.MAX_VALUE)).records().stream()
         .sorted(Comparator.comparing(record -> RecordCodec.decode(domain, record).key()))
@@ -115,7 +115,7 @@ final class InteropNode implements AutoCloseable {
         .toList();
   }
 
-  /** Asks the mesh for a record; how many came. */
+  /// Asks the mesh for a record; how many came.
   int askMesh(Domain domain, String key) {
     Hash hash = Hash.of(HexFormat.of().parseHex(key));
     Future<Message<Outcomes>> answer =
@@ -131,7 +131,7 @@ final class InteropNode implements AutoCloseable {
     return await(answer).body();
   }
 
-  /** What the node makes of a connected peer. */
+  /// What the node makes of a connected peer.
   double scoreOf(JsNode peer) {
     return network().peers().stream()
         .filter(one -> one.id().equals(peer.id()))
@@ -140,7 +140,7 @@ final class InteropNode implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** How the last session ended that the node had with its only peer. */
+  /// How the last session ended that the node had with its only peer.
   String lastSession() {
     return network().peers().getFirst().lastSession();
   }
@@ -156,7 +156,7 @@ final class InteropNode implements AutoCloseable {
     await().pollInterval(Duration.ofMillis(500)).untilAsserted(holds);
   }
 
-  /** Stops, and fails if an event loop was blocked meanwhile. */
+  /// Stops, and fails if an event loop was blocked meanwhile.
   @Override
   public void close() {
     try {

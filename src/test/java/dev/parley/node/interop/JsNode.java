@@ -14,18 +14,13 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A member of the network on js-libp2p; {@code src/test/interoperability/js/foreign} is its
- * program.
- */
+/// A member of the network on js-libp2p; `src/test/interoperability/js/foreign` is its program.
 final class JsNode implements AutoCloseable {
 
   private final JsPeer peer;
 
-  /**
-   * What a session found and moved, and what it cost. {@code sketched} counts its own records in
-   * sketches, and {@code scanned} the records that came by Scan.
-   */
+  /// What a session found and moved, and what it cost. `sketched` counts its own records in
+  /// sketches, and `scanned` the records that came by Scan.
   record Session(
       int missing,
       int surplus,
@@ -40,7 +35,7 @@ final class JsNode implements AutoCloseable {
     this.peer = peer;
   }
 
-  /** One that joins the network, and starts sync sessions but answers none. */
+  /// One that joins the network, and starts sync sessions but answers none.
   static JsNode join(JsStack stack) {
     return join(JsOptions.of(stack));
   }
@@ -49,7 +44,7 @@ final class JsNode implements AutoCloseable {
     return join(options, false);
   }
 
-  /** One that joins the network and answers sync. */
+  /// One that joins the network and answers sync.
   static JsNode responder(JsStack stack) {
     return join(JsOptions.of(stack), true);
   }
@@ -64,7 +59,7 @@ final class JsNode implements AutoCloseable {
     return peer.id().toString();
   }
 
-  /** Connects to a node and waits until both pass messages on to each other. */
+  /// Connects to a node and waits until both pass messages on to each other.
   void meet(InteropNode node) {
     dial(node);
     peer.awaitInMesh("p2p-mes/commands", node.libp2pId());
@@ -74,12 +69,12 @@ final class JsNode implements AutoCloseable {
     peer.dial(node.address());
   }
 
-  /** Connects to a node; the addresses that it announces. */
+  /// Connects to a node; the addresses that it announces.
   List<String> dialAndIdentify(Multiaddr address) {
     return peer.identify(peer.dial(address)).addresses();
   }
 
-  /** Writes a record as a user of its own and keeps it; the record's key. */
+  /// Writes a record as a user of its own and keeps it; the record's key.
   String write(SigningKey author, Domain domain, JsonObject fields, long age) {
     JsonObject record =
         new JsonObject()
@@ -90,7 +85,7 @@ final class JsNode implements AutoCloseable {
     return (String) tell("write", record);
   }
 
-  /** Gives it records to keep as they are. */
+  /// Gives it records to keep as they are.
   void hold(Domain domain, List<SignedRecord> records) {
     List<String> encoded =
         records.stream().map(record -> Bytes.of(RecordCodec.encode(record)).toHex()).toList();
@@ -99,63 +94,63 @@ final class JsNode implements AutoCloseable {
         new JsonObject().put("domain", domain.ordinal()).put("records", new JsonArray(encoded)));
   }
 
-  /** All that it makes of a record on the way to its signature and its encoding. */
+  /// All that it makes of a record on the way to its signature and its encoding.
   JsonObject describe(Domain domain, JsonObject author, JsonObject fields) {
     JsonObject record = new JsonObject().put("domain", domain.ordinal()).put("fields", fields);
     return (JsonObject) tell("describe", record.put("key", author.getString("private")));
   }
 
-  /** All that it makes of items in a session of 2.0.0. */
+  /// All that it makes of items in a session of 2.0.0.
   JsonObject describeSketch(JsonObject given) {
     return (JsonObject) tell("describeSketch", given);
   }
 
-  /** The digests of the set that a vector describes. */
+  /// The digests of the set that a vector describes.
   JsonObject describeDigest(JsonObject given) {
     return (JsonObject) tell("describeDigest", given);
   }
 
-  /** For each sync stream that it has answered: how often each request was asked about messages. */
+  /// For each sync stream that it has answered: how often each request was asked about messages.
   List<JsonObject> answered() {
     JsonArray streams = (JsonArray) tell("answered", new JsonObject());
     return streams.stream().map(JsonObject.class::cast).toList();
   }
 
-  /** Publishes a record that it holds. */
+  /// Publishes a record that it holds.
   void announce(Domain domain, String key) {
     tell("announce", new JsonObject().put("domain", domain.ordinal()).put("key", key));
   }
 
-  /** Publishes a damaged copy of a record that it holds. */
+  /// Publishes a damaged copy of a record that it holds.
   void announceDamaged(Domain domain, String key, String damage) {
     JsonObject record = new JsonObject().put("domain", domain.ordinal()).put("key", key);
     tell("announce", record.put("damage", damage));
   }
 
-  /** Publishes whatever bytes. */
+  /// Publishes whatever bytes.
   void say(byte[] bytes) {
     tell("say", new JsonObject().put("hex", Bytes.of(bytes).toHex()));
   }
 
-  /** Waits until it holds so many records of a domain; the encodings of all, by their keys. */
+  /// Waits until it holds so many records of a domain; the encodings of all, by their keys.
   List<String> records(Domain domain, int count) {
     JsonObject which = new JsonObject().put("domain", domain.ordinal());
     tell("holds", which.copy().put("count", count));
     return strings(tell("records", which));
   }
 
-  /** How often it heard each variant of gossip. */
+  /// How often it heard each variant of gossip.
   Map<String, Object> heard() {
     return ((JsonObject) tell("heard", new JsonObject())).getMap();
   }
 
-  /** Asks the mesh for records. */
+  /// Asks the mesh for records.
   void query(Domain domain, List<String> keys) {
     JsonObject which = new JsonObject().put("domain", domain.ordinal());
     tell("query", which.put("keys", new JsonArray(keys)));
   }
 
-  /** Compares a domain with a node and moves what differs, both ways. */
+  /// Compares a domain with a node and moves what differs, both ways.
   Session sync(InteropNode node, Domain domain) {
     JsonObject session = session(node).put("domain", domain.ordinal());
     JsonObject report = (JsonObject) tell("sync", session);
@@ -170,13 +165,13 @@ final class JsNode implements AutoCloseable {
         report.getInteger("rounds"));
   }
 
-  /** Sends frames over one stream; the names of the answers, or the codes of errors. */
+  /// Sends frames over one stream; the names of the answers, or the codes of errors.
   List<String> exchange(InteropNode node, List<byte[]> frames) {
     JsonArray hex = new JsonArray(frames.stream().map(frame -> Bytes.of(frame).toHex()).toList());
     return strings(tell("exchange", session(node).put("frames", hex)));
   }
 
-  /** Pushes damaged copies of records that it holds; what the node says to it. */
+  /// Pushes damaged copies of records that it holds; what the node says to it.
   JsonObject pushDamaged(InteropNode node, List<String> messages, String damage) {
     JsonObject session = session(node).put("domain", Domain.MESSAGES.ordinal());
     session.put("keys", new JsonArray(messages)).put("damage", damage);

@@ -19,10 +19,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Two people, and what Ann writes to Bob: as a foreigner is told to, and as a node does it. */
+/// Two people, and what Ann writes to Bob: as a foreigner is told to, and as a node does it.
 final class Users {
 
-  /** The domains that the js-libp2p test nodes implement. */
+  /// The domains that the js-libp2p test nodes implement.
   static final Set<Domain> DOMAINS = EnumSet.range(Domain.MESSAGES, Domain.READS);
 
   private static final Bytes NONCE = Bytes.of(new byte[16]);
@@ -31,7 +31,7 @@ final class Users {
   final SigningKey ann = SigningKey.random();
   final SigningKey bob = SigningKey.random();
 
-  /** The fields of a message. */
+  /// The fields of a message.
   JsonObject message(String text) {
     return new JsonObject()
         .put("kind", ChatKind.DM.ordinal())
@@ -40,7 +40,7 @@ final class Users {
         .put("text", text);
   }
 
-  /** The fields of a record of any kind. */
+  /// The fields of a record of any kind.
   JsonObject fields(Domain domain) {
     return switch (domain) {
       case MESSAGES -> message("from a foreigner").put("control", "0001feff");
@@ -60,12 +60,12 @@ final class Users {
     };
   }
 
-  /** A message, to be signed. */
+  /// A message, to be signed.
   Message message(String text, Signed signed) {
     return Message.dialog(bob.address(), 0, text, Bytes.EMPTY, signed);
   }
 
-  /** Another record of any kind than that of {@link #fields}, written by Bob. */
+  /// Another record of any kind than that of [#fields], written by Bob.
   SignedRecord content(Domain domain, Signed signed) {
     return switch (domain) {
       case MESSAGES -> Message.dialog(ann.address(), 0, "from the node", Bytes.EMPTY, signed);

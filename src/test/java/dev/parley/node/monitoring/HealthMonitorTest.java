@@ -370,7 +370,7 @@ class HealthMonitorTest {
     return reasonsAfter(0);
   }
 
-  /** Observes the node now, and every ten seconds for some minutes. */
+  /// Observes the node now, and every ten seconds for some minutes.
   private List<String> reasonsAfter(int minutes) {
     observe();
     for (int i = 0; i < 6 * minutes; i++) {

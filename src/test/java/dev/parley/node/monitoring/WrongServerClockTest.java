@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A private node compares its clock with those of the members who open event streams. */
+/// A private node compares its clock with those of the members who open event streams.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class WrongServerClockTest {
@@ -112,7 +112,7 @@ class WrongServerClockTest {
     return request.getResponseCode();
   }
 
-  /** Moves the clock just past the age up to which the node caches its report. */
+  /// Moves the clock just past the age up to which the node caches its report.
   private String freshHealth() {
     clock.advance(Duration.ofSeconds(1));
     return health();

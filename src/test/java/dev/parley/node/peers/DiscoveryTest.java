@@ -31,7 +31,7 @@ class DiscoveryTest {
   private final SimSwarm cluster = new SimSwarm(1);
   private final Map<Integer, Discovery> discoveries = new LinkedHashMap<>();
 
-  /** Starts nodes of which every one but the first knows the first. */
+  /// Starts nodes of which every one but the first knows the first.
   private void start(int count, UnaryOperator<NetworkOptions> options) {
     cluster.onStart(node -> discover(node, options.apply(throughTheFirst(node)))).start(count);
   }
@@ -218,7 +218,7 @@ class DiscoveryTest {
     assertThat(stats(4)).isEqualTo(new Discovery.Stats(1, 1, 1, 1, 1, 0, null));
   }
 
-  /** The others remember nobody, so whoever comes back has to come by himself. */
+  /// The others remember nobody, so whoever comes back has to come by himself.
   private void startOneThatMayRemember(boolean remembers) {
     start(4, options -> options.withRememberPeers(false));
     cluster.run(MINUTE);

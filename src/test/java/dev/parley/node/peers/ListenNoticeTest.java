@@ -14,12 +14,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
 
-/** Who can connect as a peer, and what the log says about it. */
+/// Who can connect as a peer, and what the log says about it.
 class ListenNoticeTest {
 
   private static final String PEER = "16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW";
 
-  /** The settings of conf/node.toml, with these flags. */
+  /// The settings of conf/node.toml, with these flags.
   private static NetworkOptions options(Map<String, String> flags) {
     return NodeConfig.load(null, Map.of(), flags).options().network();
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An operator far away asks the node to dial machines in the network where it stands. */
+/// An operator far away asks the node to dial machines in the network where it stands.
 @ExtendWith(VertxExtension.class)
 class OwnNetworkDialAttackTest {
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The verticles that exchange records with peers, started and stopped one by one. */
+/// The verticles that exchange records with peers, started and stopped one by one.
 @ExtendWith(VertxExtension.class)
 class P2pVerticleTest {
 

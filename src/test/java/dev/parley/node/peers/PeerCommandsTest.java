@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What operators ask of the peer-to-peer side, with real nodes. */
+/// What operators ask of the peer-to-peer side, with real nodes.
 @Tag("slow")
 @ExpectedErrors("the disk is nearly full")
 class PeerCommandsTest {

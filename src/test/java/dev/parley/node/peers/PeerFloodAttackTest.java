@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A peer brings an open node more than its limit, which is 1 KiB a second after 600 KiB here. */
+/// A peer brings an open node more than its limit, which is 1 KiB a second after 600 KiB here.
 @Tag("slow")
 class PeerFloodAttackTest {
 

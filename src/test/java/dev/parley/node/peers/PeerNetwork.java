@@ -44,7 +44,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Nodes with real stores, gossip and sync, and strangers among them, in virtual time. */
+/// Nodes with real stores, gossip and sync, and strangers among them, in virtual time.
 public final class PeerNetwork implements AutoCloseable {
 
   private static final GossipOptions GOSSIP = GossipOptions.ANONYMOUS;
@@ -67,21 +67,19 @@ public final class PeerNetwork implements AutoCloseable {
     return this;
   }
 
-  /** What stands between a node's peers and its store, in the nodes that start from now on. */
+  /// What stands between a node's peers and its store, in the nodes that start from now on.
   public PeerNetwork withSeam(UnaryOperator<RecordStore> between) {
     seam = between;
     return this;
   }
 
-  /** The limit of bytes for each peer, in the nodes that start from now on. */
+  /// The limit of bytes for each peer, in the nodes that start from now on.
   public PeerNetwork withLimit(int kibPerSecond) {
     limits = OptionsEditor.with(limits, "peerKibPerSecond", kibPerSecond);
     return this;
   }
 
-  /**
-   * The roster that the stores obey, in the nodes that start from now on. All peers are admitted.
-   */
+  /// The roster that the stores obey, in the nodes that start from now on. All peers are admitted.
   public PeerNetwork withRoster(Hash id) {
     roster = id;
     return this;
@@ -95,12 +93,12 @@ public final class PeerNetwork implements AutoCloseable {
     return cluster.time();
   }
 
-  /** The wall clock of all. */
+  /// The wall clock of all.
   public long nowMs() {
     return cluster.host(0).loop().wallClock();
   }
 
-  /** Starts one node. */
+  /// Starts one node.
   public Peer start() {
     Peer peer = new Peer(machine());
     peers.add(peer);
@@ -114,7 +112,7 @@ public final class PeerNetwork implements AutoCloseable {
     return this;
   }
 
-  /** Starts a host without store, gossip or sync: somebody who may do anything. */
+  /// Starts a host without store, gossip or sync: somebody who may do anything.
   public Host stranger() {
     return machine().host();
   }
@@ -124,7 +122,7 @@ public final class PeerNetwork implements AutoCloseable {
     return cluster.node(cluster.size() - 1);
   }
 
-  /** The topics of a stranger who finds everything valid. */
+  /// The topics of a stranger who finds everything valid.
   public static List<Topic> tattle(Host stranger, String... topics) {
     PubSub pubsub = GossipSub.start(stranger, GOSSIP.withMessageId(RecordGossip::messageId));
     return Stream.of(topics)
@@ -140,7 +138,7 @@ public final class PeerNetwork implements AutoCloseable {
     cluster.await(from.connect(to.addresses().getFirst().withPeer(to.peerId())));
   }
 
-  /** Connects each node with each other. */
+  /// Connects each node with each other.
   public PeerNetwork connectAll() {
     for (int i = 0; i < peers.size(); i++) {
       for (int j = 0; j < i; j++) {
@@ -160,7 +158,7 @@ public final class PeerNetwork implements AutoCloseable {
     peers.forEach(peer -> peer.store.close());
   }
 
-  /** One node. */
+  /// One node.
   public final class Peer implements RecordStore, WorkerPool {
 
     private final Host host;
@@ -194,7 +192,7 @@ public final class PeerNetwork implements AutoCloseable {
       return host;
     }
 
-    /** This node, as records name it. */
+    /// This node, as records name it.
     public NodeId name() {
       return NodeId.of(host.peerId().bytes());
     }
@@ -207,22 +205,22 @@ public final class PeerNetwork implements AutoCloseable {
       return verifier;
     }
 
-    /** A user of this node. */
+    /// A user of this node.
     public RecordSigner author(int number) {
       return new RecordSigner(number, name());
     }
 
-    /** What a client's request does: the node stamps, stores and tells. */
+    /// What a client's request does: the node stamps, stores and tells.
     public List<Outcome> write(SignedRecord... records) {
       return apply(List.of(records), Source.LOCAL);
     }
 
-    /** Stores stamped records as if they had come long ago, and tells nobody. */
+    /// Stores stamped records as if they had come long ago, and tells nobody.
     public List<Outcome> hold(List<? extends SignedRecord> records) {
       return store.apply(records, Source.REPLICA).outcomes();
     }
 
-    /** Stores the records that a sibling wants confirmed. */
+    /// Stores the records that a sibling wants confirmed.
     public List<Outcome> commit(List<SignedRecord> records) {
       return store.apply(records, Source.SIBLING).outcomes();
     }
@@ -235,7 +233,7 @@ public final class PeerNetwork implements AutoCloseable {
       return applied.outcomes();
     }
 
-    /** All records of a domain as they are encoded; equal replicas are equal here. */
+    /// All records of a domain as they are encoded; equal replicas are equal here.
     public List<Bytes> export(Domain domain) {
       SyncResponse.Records found = answer(new SyncQuery.Scan(domain, Range.ALL, Integer.MAX_VALUE));
       return found.records().stream().map(Bytes::of).toList();
@@ -280,12 +278,12 @@ public final class PeerNetwork implements AutoCloseable {
       return host.loop().wallClock() + aheadMs;
     }
 
-    /** Sets the node's clock wrong by so much; 0 sets it right. */
+    /// Sets the node's clock wrong by so much; 0 sets it right.
     public void setClock(long ahead) {
       aheadMs = ahead;
     }
 
-    /** Deletes messages that are too old, as the writer does now and then. */
+    /// Deletes messages that are too old, as the writer does now and then.
     public int expire(int limit) {
       return store.expire(limit);
     }

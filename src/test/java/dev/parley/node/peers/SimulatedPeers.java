@@ -6,10 +6,10 @@ import dev.parley.node.gossip.RecordGossip;
 import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.node.sync.Sync;
 
-/** Gossip and sync without their verticles, for hosts that run in virtual time. */
+/// Gossip and sync without their verticles, for hosts that run in virtual time.
 public final class SimulatedPeers {
 
-  /** The usual interval of sync. */
+  /// The usual interval of sync.
   public static final long TICK_MILLIS = 5_000;
 
   private SimulatedPeers() {}

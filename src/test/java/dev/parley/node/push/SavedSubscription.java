@@ -4,7 +4,7 @@ import dev.parley.node.pool.PoolOptions;
 import dev.parley.protocol.Address;
 import java.io.IOException;
 
-/** Leaves a push subscription on the disk, as an earlier run of a node would. */
+/// Leaves a push subscription on the disk, as an earlier run of a node would.
 public final class SavedSubscription {
 
   private SavedSubscription() {}

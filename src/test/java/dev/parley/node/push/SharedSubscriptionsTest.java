@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Subscriptions and their keys while a pool forms, changes its secret, or is upgraded. */
+/// Subscriptions and their keys while a pool forms, changes its secret, or is upgraded.
 class SharedSubscriptionsTest {
 
   private static final String SECRET = "the secret of the nodes in this test";
@@ -30,7 +30,7 @@ class SharedSubscriptionsTest {
   @TempDir private Path directory;
   private long nowMs = 1_000;
 
-  /** The push state of a node, which has started from its directory. */
+  /// The push state of a node, which has started from its directory.
   private final class Node implements Pool {
 
     final Path data;
@@ -59,7 +59,7 @@ class SharedSubscriptionsTest {
       return Future.succeededFuture(List.of());
     }
 
-    /** Returns the key with which the browser has subscribed. */
+    /// Returns the key with which the browser has subscribed.
     VapidKey subscribe(String browser) throws IOException {
       String endpoint = "https://fcm.googleapis.com/" + browser;
       subscriptions.add(user, endpoint, "ip", ClientNetwork.of("ip"), nowMs++);
@@ -181,7 +181,7 @@ class SharedSubscriptionsTest {
     exchange(one, other);
   }
 
-  /** Delivers requests, which cross on their way, until both nodes are quiet. */
+  /// Delivers requests, which cross on their way, until both nodes are quiet.
   private static void exchange(Node one, Node other) {
     for (int round = 0; round < 10; round++) {
       List<JsonObject> there = one.takeRequests();

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Thousands of subscriptions, of one user or of many who are one. */
+/// Thousands of subscriptions, of one user or of many who are one.
 @Tag("slow")
 class SubscriptionFloodAttackTest {
 
@@ -160,7 +160,7 @@ class SubscriptionFloodAttackTest {
     subscriptions.add(user(user), endpoint(browser), ip, ClientNetwork.of(ip.toString()), NOW);
   }
 
-  /** Takes all free places, with a hundred users at each address. */
+  /// Takes all free places, with a hundred users at each address.
   private void flood(IntFunction<String> address) {
     for (int i = 0; subscriptions.size() < Subscriptions.MAX; i++) {
       add(100_000 + i, 0, address.apply(i / Subscriptions.PER_IP));

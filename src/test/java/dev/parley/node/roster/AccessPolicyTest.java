@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The table of the kinds of node. */
+/// The table of the kinds of node.
 class AccessPolicyTest {
 
   private static final AccessPolicy HIDDEN = new AccessPolicy(null, null);

@@ -156,7 +156,7 @@ class AdmissionsTest {
     await(network.client(node, author).groups().sender().send(network.id(), change));
   }
 
-  /** Lets an admin replace her own key, and returns the new one. The old one stays an admin. */
+  /// Lets an admin replace her own key, and returns the new one. The old one stays an admin.
   private SigningKey successorOf(SigningKey admin) {
     JoinLink link =
         JoinLinks.random(

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The node revokes the root key's links an hour after they have ended. */
+/// The node revokes the root key's links an hour after they have ended.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class EndedLinksTest {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Founding and the first link, with the disk as a crash after each step leaves it. */
+/// Founding and the first link, with the disk as a crash after each step leaves it.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 @ExpectedErrors("there is no database in")
@@ -94,7 +94,7 @@ class NetworkBootstrapTest {
     assertIsFirstAdmin(network.join(node, node.firstLink()));
   }
 
-  /** Without the root key, the node stops where a crash after the join would stop it. */
+  /// Without the root key, the node stops where a crash after the join would stop it.
   private SigningKey joinUnnoticed(JoinLink link) throws IOException {
     Files.move(data.resolve("root.key"), directory.resolve("safe"));
     return network.join(network.first(), link);

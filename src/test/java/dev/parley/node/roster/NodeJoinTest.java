@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that joins a private network by a link. */
+/// A node that joins a private network by a link.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class NodeJoinTest {

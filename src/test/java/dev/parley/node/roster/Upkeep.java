@@ -6,7 +6,7 @@ import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 
-/** Runs the upkeep of listed groups beside a store that has no whole node around it. */
+/// Runs the upkeep of listed groups beside a store that has no whole node around it.
 public final class Upkeep extends VerticleBase {
 
   private final LocalNode node;

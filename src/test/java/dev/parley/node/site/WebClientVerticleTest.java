@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page of this jar before a node elsewhere. */
+/// The page of this jar before a node elsewhere.
 class WebClientVerticleTest {
 
   @TempDir private Path directory;

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which of a peer's group messages the streams of committed messages emit, and when. */
+/// Which of a peer's group messages the streams of committed messages emit, and when.
 @ExtendWith(VertxExtension.class)
 class CommittedVisibilityTest {
 
@@ -190,7 +190,7 @@ class CommittedVisibilityTest {
     return RecordFactory.toGroup(author, create.chat(), create.kind(), text, ++time);
   }
 
-  /** Adds more messages than an op searches for the events of clients, and waits for them. */
+  /// Adds more messages than an op searches for the events of clients, and waits for them.
   private void pushOutOfTheNewestMessages(MemberOp create) {
     receive(IntStream.rangeClosed(1, 300).mapToObj(i -> message(ALICE, create, "#" + i)).toList());
     awaitEmitted("#300");

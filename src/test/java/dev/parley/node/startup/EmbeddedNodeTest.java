@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a host application sees of its node: commits and metrics. */
+/// What a host application sees of its node: commits and metrics.
 @ExtendWith(VertxExtension.class)
 class EmbeddedNodeTest {
 

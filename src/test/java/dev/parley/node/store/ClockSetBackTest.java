@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What was written while the clock was ahead does not hold up what is written afterwards. */
+/// What was written while the clock was ahead does not hold up what is written afterwards.
 @Tag("slow")
 class ClockSetBackTest {
 
@@ -146,7 +146,7 @@ class ClockSetBackTest {
     assertThat(store.counts.of(Domain.READS)).isOne();
   }
 
-  /** {@link TestStore} leaves out what {@link Store#open} does to records from the future. */
+  /// [TestStore] leaves out what [Store#open] does to records from the future.
   private void restart(long now) throws Exception {
     store.close();
     Store.open(StoreOptions.at(directory), () -> Instant.ofEpochMilli(now)).close();

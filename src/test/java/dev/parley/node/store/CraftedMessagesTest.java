@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Messages that another node made in order to disturb: validly signed, but crafted. */
+/// Messages that another node made in order to disturb: validly signed, but crafted.
 @Tag("slow")
 class CraftedMessagesTest {
 
@@ -163,7 +163,7 @@ class CraftedMessagesTest {
     assertThat(store.group(alice, channel)).isEmpty();
   }
 
-  /** To a group, it says; but under the id of a dialog. */
+  /// To a group, it says; but under the id of a dialog.
   private Message intruding(long hlc) {
     return RecordFactory.toGroup(mallory, dialog, ChatKind.GROUP, "psst " + hlc, NOW).withHlc(hlc);
   }

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDBException;
 
-/** Accidents that happen to a node's database: what was acknowledged is there, or missed aloud. */
+/// Accidents that happen to a node's database: what was acknowledged is there, or missed aloud.
 @Tag("slow")
 @OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
 @ExpectedErrors({
@@ -61,7 +61,7 @@ class DamagedDatabaseTest {
     directory = data.resolve("db");
   }
 
-  /** Each message is a write of its own, as on a node without much load. */
+  /// Each message is a write of its own, as on a node without much load.
   private InlineStore fill() {
     InlineStore store = open(directory).inline();
     for (int i = 0; i < MESSAGES; i++) {
@@ -167,7 +167,7 @@ class DamagedDatabaseTest {
     assertThat(verify(directory)).singleElement().asString().contains("1 acknowledged");
   }
 
-  /** RocksDB 11 never comes back from opening a log that ends in such a header. */
+  /// RocksDB 11 never comes back from opening a log that ends in such a header.
   @ParameterizedTest
   @ValueSource(ints = {4, 5, 7, 12, 131})
   void garbage_at_the_end_of_the_log_does_not_prevent_the_start(int recordType) {

@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What accidents do to the files of a database. */
+/// What accidents do to the files of a database.
 public final class DamagedFiles {
 
   private DamagedFiles() {}
 
-  /** Files whose names match, by name. */
+  /// Files whose names match, by name.
   public static List<Path> files(Path directory, String form) {
     try (Stream<Path> files = Files.list(directory)) {
       return files.filter(file -> file.getFileName().toString().matches(form)).sorted().toList();
@@ -36,7 +36,7 @@ public final class DamagedFiles {
     }
   }
 
-  /** Changes eight bytes. */
+  /// Changes eight bytes.
   public static void alter(Path file, int at) {
     try {
       byte[] bytes = Files.readAllBytes(file);
@@ -65,10 +65,8 @@ public final class DamagedFiles {
     }
   }
 
-  /**
-   * The files of an open database as {@code kill -9} would leave them. The copy is repeated if a
-   * flush or a compaction changed files meanwhile, since it would mix two moments.
-   */
+  /// The files of an open database as `kill -9` would leave them. The copy is repeated if a flush
+  /// or a compaction changed files meanwhile, since it would mix two moments.
   public static Path killed(Path directory, Path copy) {
     try {
       Files.createDirectories(copy);
@@ -101,7 +99,7 @@ public final class DamagedFiles {
         .collect(Collectors.toMap(file -> file, file -> file.toFile().length()));
   }
 
-  /** Names and sizes of all files but those that RocksDB writes about itself. */
+  /// Names and sizes of all files but those that RocksDB writes about itself.
   static Map<String, Long> listing(Path directory) {
     Map<String, Long> listing = new TreeMap<>();
     for (Path file : files(directory, "(?!LOG).*")) {

@@ -41,11 +41,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.rocksdb.RocksIterator;
 
-/**
- * Random records come in any order. After each of them, streams are told what the API shows and did
- * not show before; streams that come back are told it later. More seeds: {@code
- * -Dparley.histories=1000}.
- */
+/// Random records come in any order. After each of them, streams are told what the API shows and
+/// did not show before; streams that come back are told it later. More seeds:
+/// `-Dparley.histories=1000`.
 @Tag("slow")
 class EventHistoriesTest {
 
@@ -56,13 +54,13 @@ class EventHistoriesTest {
   private TestStore store;
   private TestFeed feed;
 
-  /** The visible messages of each chat. */
+  /// The visible messages of each chat.
   private Map<Hash, Set<Hash>> visible = Map.of();
 
-  /** The steps in which a message became visible. */
+  /// The steps in which a message became visible.
   private final Map<Hash, List<Integer>> appearances = new HashMap<>();
 
-  /** The addressed messages of each step, if they were new. */
+  /// The addressed messages of each step, if they were new.
   private final List<List<Message>> addressed = new ArrayList<>();
 
   static LongStream seeds() {
@@ -159,7 +157,7 @@ class EventHistoriesTest {
         .toList();
   }
 
-  /** The last op of a group that a user is told of says what he is now. */
+  /// The last op of a group that a user is told of says what he is now.
   private void learnsHisRoles(TestStream stream, Map<Hash, Role> before) {
     Map<Hash, Role> told = new HashMap<>(before);
     for (Event event : stream.events) {
@@ -170,7 +168,7 @@ class EventHistoriesTest {
     assertThat(told).isEqualTo(roles(stream.user));
   }
 
-  /** What a user is in each group, null for no member. */
+  /// What a user is in each group, null for no member.
   private Map<Hash, Role> roles(Address user) {
     Map<Hash, Role> roles = new HashMap<>();
     for (int number = 0; number < History.GROUPS; number++) {
@@ -180,10 +178,8 @@ class EventHistoriesTest {
     return roles;
   }
 
-  /**
-   * Messages that an op has hidden and shown again at once, as it removed their author and let
-   * another op count that adds him. They arrive more often than anybody saw.
-   */
+  /// Messages that an op has hidden and shown again at once, as it removed their author and let
+  /// another op count that adds him. They arrive more often than anybody saw.
   private Set<Hash> repeated() {
     Map<Hash, Integer> arrivals = new HashMap<>();
     ArrivalLog.after(
@@ -219,7 +215,7 @@ class EventHistoriesTest {
         .doesNotHaveDuplicates();
   }
 
-  /** The records of a stream, without those that have only got a lower stamp. */
+  /// The records of a stream, without those that have only got a lower stamp.
   private Stream<SignedRecord> news(TestStream stream) {
     return stream.events.stream()
         .filter(event ->
@@ -234,7 +230,7 @@ class EventHistoriesTest {
         .toList();
   }
 
-  /** The messages in some chats that are visible now and were not before. */
+  /// The messages in some chats that are visible now and were not before.
   private List<Hash> appeared(Map<Hash, Set<Hash>> now, Predicate<Hash> chats) {
     return now.entrySet().stream()
         .filter(chat -> chats.test(chat.getKey()))

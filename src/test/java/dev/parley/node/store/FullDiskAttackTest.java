@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A hostile node has filled the disk, so that the admins cannot remove it any more. */
+/// A hostile node has filled the disk, so that the admins cannot remove it any more.
 @ExpectedErrors("the disk is nearly full")
 class FullDiskAttackTest {
 

@@ -29,10 +29,8 @@ import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.function.IntConsumer;
 
-/**
- * What a group costs in CPU however large it is, printed; to be run by hand with a number of
- * members. There are ten ops for each.
- */
+/// What a group costs in CPU however large it is, printed; to be run by hand with a number of
+/// members. There are ten ops for each.
 final class GroupBenchmark {
 
   private static final int TIMES = 2_000;
@@ -88,7 +86,7 @@ final class GroupBenchmark {
     System.out.printf(Locale.ROOT, "restart: %d ms%n", (cpuNanos() - start) / 1_000_000);
   }
 
-  /** A group that somebody founds to be slow: all are admins, act at once and are removed. */
+  /// A group that somebody founds to be slow: all are admins, act at once and are removed.
   private static void slow(int count) {
     Address founder = user(3);
     Hash chat = RecordFactory.group(founder, 3);

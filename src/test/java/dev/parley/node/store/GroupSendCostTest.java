@@ -25,13 +25,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class GroupSendCostTest {
 
-  /**
-   * The message, its id, its place in time, its arrival, its entry in the journal, and the bytes of
-   * its author and of all.
-   */
+  /// The message, its id, its place in time, its arrival, its entry in the journal, and the bytes
+  /// of its author and of all.
   private static final long ROWS_OF_A_MESSAGE = 7;
 
-  /** The author moves in the list of the largest authors now and then. */
+  /// The author moves in the list of the largest authors now and then.
   private static final long ROWS_OF_A_RANK = 2;
 
   @TempDir Path directory;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People with nodes of their own, who sign whatever they like, want to rule a group. */
+/// People with nodes of their own, who sign whatever they like, want to rule a group.
 @Tag("slow")
 class GroupTakeoverAttackTest {
 

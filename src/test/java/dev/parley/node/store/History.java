@@ -25,10 +25,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/**
- * Some hours of random records, and what they mean by the plainest computation there is: over all
- * of them, in memory, for each question anew.
- */
+/// Some hours of random records, and what they mean by the plainest computation there is: over all
+/// of them, in memory, for each question anew.
 public final class History {
 
   public static final int USERS = 5;
@@ -94,7 +92,7 @@ public final class History {
         .withHlc(near(ts));
   }
 
-  /** A record that was stamped once more, as by a node that got the same request. */
+  /// A record that was stamped once more, as by a node that got the same request.
   private SignedRecord copy() {
     SignedRecord record = records.get(random.nextInt(records.size()));
     return record.withHlc(near(record.signed().originTs()));
@@ -110,7 +108,7 @@ public final class History {
     return Hlc.of(ts + random.nextInt(20_000) - 10_000, random.nextInt(2));
   }
 
-  /** The messages that a chat lists, oldest first; of equal stamps the lower id first. */
+  /// The messages that a chat lists, oldest first; of equal stamps the lower id first.
   public List<Message> visible(Hash chat, ChatKind kind) {
     boolean allowsResponses = chat.equals(group(WITH_RESPONSES));
     return stored(chat, kind)
@@ -119,7 +117,7 @@ public final class History {
         .toList();
   }
 
-  /** Those of them that count in an inbox. */
+  /// Those of them that count in an inbox.
   public List<Message> withoutResponses(Hash chat, ChatKind kind) {
     return visible(chat, kind).stream()
         .filter(message -> mayWrite(message, kind == ChatKind.CHANNEL))
@@ -175,7 +173,7 @@ public final class History {
         .orElse(0);
   }
 
-  /** Whether the user has done something in the chat. */
+  /// Whether the user has done something in the chat.
   public boolean accepted(Address user, Hash chat) {
     return records.stream()
         .filter(record -> record.author().equals(user))

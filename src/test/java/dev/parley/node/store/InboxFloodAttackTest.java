@@ -42,7 +42,7 @@ import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 
-/** Strangers who try to hide a user's conversations, or to make the inbox expensive. */
+/// Strangers who try to hide a user's conversations, or to make the inbox expensive.
 @Tag("slow")
 class InboxFloodAttackTest {
 
@@ -249,7 +249,7 @@ class InboxFloodAttackTest {
     return counted(user, limit, PerfContext::getInternalKeySkippedCount);
   }
 
-  /** What RocksDB counts while the first page is read. */
+  /// What RocksDB counts while the first page is read.
   private long counted(Address user, int limit, ToLongFunction<PerfContext> counter) {
     RocksDB rocks = store.database.rocks();
     StoreReads uncached = store.readsWith(new RecentMessagesCache());

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
 
-/** Which files are live, who may read them, and when the store says that they have changed. */
+/// Which files are live, who may read them, and when the store says that they have changed.
 @Tag("slow")
 class LiveFilesTest {
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody in a private network writes ops without end. */
+/// Somebody in a private network writes ops without end.
 @Tag("slow")
 class ManyOpsAttackTest {
 
@@ -117,7 +117,7 @@ class ManyOpsAttackTest {
     assertThat(refused).isLessThan(500);
   }
 
-  /** How many are refused for another reason, before the allowance is used up. */
+  /// How many are refused for another reason, before the allowance is used up.
   private int refusedRemovals(Supplier<MemberOp> removals) {
     int refused = 0;
     while (refused <= 10_000 && store.local(removals.get()).refusal() != Refusal.TOO_MANY_OPS) {
@@ -196,9 +196,7 @@ class ManyOpsAttackTest {
         store, RecordFactory.create(creator, number, ChatKind.GROUP, "", store.nowMs));
   }
 
-  /**
-   * The creator sends pictures, and then small ops, until both are refused. Counts the pictures.
-   */
+  /// The creator sends pictures, and then small ops, until both are refused. Counts the pictures.
   private int flood(ScriptedGroup group) {
     int pictures = sendUntilRefused(group, PICTURE);
     sendUntilRefused(group, Terms.NONE);

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No type of message has a meaning for the store. */
+/// No type of message has a meaning for the store.
 class MessageTypesTest {
 
   private static final Bytes CONTROL = Bytes.of(new byte[] {1});

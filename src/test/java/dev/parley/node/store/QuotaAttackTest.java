@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member of a private network tries to fill the disk, with each kind of record. */
+/// A member of a private network tries to fill the disk, with each kind of record.
 @Tag("slow")
 class QuotaAttackTest {
 
@@ -194,7 +194,7 @@ class QuotaAttackTest {
         .containsExactly(new Storage.Author(user(9), 700, RosterStatus.NODE));
   }
 
-  /** Uses up the quota and all but 20 kB of a day's bytes, then sends until a record is refused. */
+  /// Uses up the quota and all but 20 kB of a day's bytes, then sends until a record is refused.
   private void flood(IntFunction<SignedRecord> records) {
     fillQuota(mallory);
     store.apply(IntStream.range(0, 40).mapToObj(_ -> text(mallory, 24_000)).toList(), Source.LOCAL);

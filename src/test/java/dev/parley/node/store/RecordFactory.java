@@ -30,12 +30,12 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Creates records with fake signatures, for tests of the store, which does not verify them. */
+/// Creates records with fake signatures, for tests of the store, which does not verify them.
 public final class RecordFactory {
 
   public static final long NOW = 1_767_225_600_000L;
 
-  /** Each collision takes some 80 000 hashes to find. */
+  /// Each collision takes some 80 000 hashes to find.
   private static final Map<List<?>, List<Message>> COLLISIONS = new ConcurrentHashMap<>();
 
   private RecordFactory() {}
@@ -82,7 +82,7 @@ public final class RecordFactory {
     return Message.group(chat, kind, 17, "grant", Bytes.EMPTY, directive, signed(from, ts));
   }
 
-  /** The same content with a directive. */
+  /// The same content with a directive.
   public static Message with(Message message, Directive directive) {
     return Message.checked(
         message.chat(),
@@ -95,7 +95,7 @@ public final class RecordFactory {
         message.signed());
   }
 
-  /** The delete of messages by the author of the first, in its chat. */
+  /// The delete of messages by the author of the first, in its chat.
   public static Message erasing(List<Message> messages, long ts) {
     Message first = messages.getFirst();
     return Message.checked(
@@ -109,10 +109,8 @@ public final class RecordFactory {
         signed(first.author(), ts));
   }
 
-  /**
-   * Mostly the message itself. Otherwise it is addressed, or disappears in an hour, or a delete of
-   * some earlier messages takes its place.
-   */
+  /// Mostly the message itself. Otherwise it is addressed, or disappears in an hour, or a delete of
+  /// some earlier messages takes its place.
   static Message varied(Message message, Random random, List<SignedRecord> before) {
     List<Message> earlier =
         before.stream().filter(Message.class::isInstance).map(Message.class::cast).toList();
@@ -137,7 +135,7 @@ public final class RecordFactory {
     return FileRecord.dialog(to, fileId(number), size, signed(from, ts));
   }
 
-  /** Stands for the heads of the group: {@link TestStore} puts them in. */
+  /// Stands for the heads of the group: [TestStore] puts them in.
   public static final Hash HEADS = Hash.of(new byte[Hash.LENGTH]);
 
   static Bytes nonce(int number) {
@@ -158,7 +156,7 @@ public final class RecordFactory {
     return MemberOp.create(kind, nonce(number), title, signed(creator, ts));
   }
 
-  /** The create of a channel that takes responses. */
+  /// The create of a channel that takes responses.
   public static MemberOp createWithResponses(Address creator, int number, long ts) {
     return MemberOp.of(
         group(creator, number, ChatKind.CHANNEL),
@@ -173,7 +171,7 @@ public final class RecordFactory {
         signed(creator, ts));
   }
 
-  /** An op that names {@link #HEADS}. */
+  /// An op that names [#HEADS].
   public static MemberOp op(
       Address author, Hash chat, OpType type, Address target, Role role, ChatKind kind, long ts) {
     return op(author, chat, type, target, role, kind, ts, HEADS);
@@ -193,11 +191,9 @@ public final class RecordFactory {
     return MemberOp.of(chat, target, type, role, kind, Bytes.EMPTY, "", named, signed);
   }
 
-  /**
-   * Stamped records of a few users, chats and groups, so that they meet: repeated ids with other
-   * stamps, same stamps, removed authors, late ops, deletes. With an odd seed the channel takes
-   * responses.
-   */
+  /// Stamped records of a few users, chats and groups, so that they meet: repeated ids with other
+  /// stamps, same stamps, removed authors, late ops, deletes. With an odd seed the channel takes
+  /// responses.
   public static List<SignedRecord> random(long seed, int count) {
     Random random = new Random(seed);
     List<SignedRecord> records = new ArrayList<>();
@@ -217,10 +213,8 @@ public final class RecordFactory {
     return records;
   }
 
-  /**
-   * Two messages of one dialog whose ids begin with the same four bytes, found as an attacker would
-   * find them: among some hundred thousand there is such a pair.
-   */
+  /// Two messages of one dialog whose ids begin with the same four bytes, found as an attacker
+  /// would find them: among some hundred thousand there is such a pair.
   public static List<Message> colliding(Address from, Address to, long hlc) {
     return COLLISIONS.computeIfAbsent(List.of(from, to, hlc), _ -> findCollision(from, to, hlc));
   }
@@ -273,7 +267,7 @@ public final class RecordFactory {
     };
   }
 
-  /** One or two ops of a group, mostly new ones. */
+  /// One or two ops of a group, mostly new ones.
   static Hash[] named(Random random, List<SignedRecord> before, Hash chat) {
     List<Hash> ops =
         before.stream()

@@ -27,10 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A replaced or erased record takes no further disk space, but other devices download every
- * version.
- */
+/// A replaced or erased record takes no further disk space, but other devices download every
+/// version.
 class ReplacementFloodAttackTest {
 
   private final Address mallory = RecordFactory.user(2);

@@ -27,9 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Somebody replays a record that changes nothing, more often than its author's allowance covers.
- */
+/// Somebody replays a record that changes nothing, more often than its author's allowance covers.
 class ReplayedRecordAttackTest {
 
   private final Address ada = RecordFactory.user(2);
@@ -88,7 +86,7 @@ class ReplayedRecordAttackTest {
     assertThat(store.local(identity()).refusal()).isEqualTo(Refusal.TOO_MANY_UPDATES);
   }
 
-  /** Returns the distinct refusals, with null for a success. */
+  /// Returns the distinct refusals, with null for a success.
   private List<Refusal> replay(SignedRecord record, int times) {
     List<Outcome> outcomes = store.apply(Collections.nCopies(times, record), Source.LOCAL);
     return outcomes.stream().map(Outcome::refusal).distinct().toList();

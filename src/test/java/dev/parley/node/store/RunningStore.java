@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The verticles of a {@link TestStore} in a Vert.x, with its insides in reach. */
+/// The verticles of a [TestStore] in a Vert.x, with its insides in reach.
 public final class RunningStore {
 
   final Vertx vertx;
@@ -89,12 +89,12 @@ public final class RunningStore {
     return vertx.eventBus().<T>request(addresses.reader(), query).map(Message::body);
   }
 
-  /** Keeps the writer's only thread busy until the latch is released. */
+  /// Keeps the writer's only thread busy until the latch is released.
   public CountDownLatch holdWriter() throws InterruptedException {
     return hold(addresses.writer());
   }
 
-  /** Keeps the thread that replays ordinary groups busy until the latch is released. */
+  /// Keeps the thread that replays ordinary groups busy until the latch is released.
   CountDownLatch holdGroupReplays() throws InterruptedException {
     return hold(addresses.writer() + ".groups");
   }

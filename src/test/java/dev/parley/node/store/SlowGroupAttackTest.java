@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A group whose admins are many, act at the same time and are then removed, so that it is slow. */
+/// A group whose admins are many, act at the same time and are then removed, so that it is slow.
 @ExtendWith(VertxExtension.class)
 class SlowGroupAttackTest {
 

@@ -54,9 +54,7 @@ import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/**
- * A RocksDB store without verticles. It writes each record at once, unless a test says otherwise.
- */
+/// A RocksDB store without verticles. It writes each record at once, unless a test says otherwise.
 public final class TestStore implements AutoCloseable {
 
   public final StoreOptions options;
@@ -74,16 +72,16 @@ public final class TestStore implements AutoCloseable {
   public final Retention retention;
   final StoreHealth health = new StoreHealth();
 
-  /** How often a group had to be replayed. */
+  /// How often a group had to be replayed.
   public int replays;
 
-  /** The newest op of each group in the batch. */
+  /// The newest op of each group in the batch.
   private final Map<Hash, Hash> lastOps = new HashMap<>();
 
-  /** What the wall clock says. */
+  /// What the wall clock says.
   public long nowMs;
 
-  /** By how much the wall clock was set: so much less time has passed. */
+  /// By how much the wall clock was set: so much less time has passed.
   long jumpedMs;
 
   public TestStore(Path directory) {
@@ -135,7 +133,7 @@ public final class TestStore implements AutoCloseable {
         purged);
   }
 
-  /** Sets the wall clock ahead, or back if negative. */
+  /// Sets the wall clock ahead, or back if negative.
   public void jump(long millis) {
     nowMs += millis;
     jumpedMs += millis;
@@ -149,7 +147,7 @@ public final class TestStore implements AutoCloseable {
     return apply(List.of(record), Source.REPLICA).getFirst();
   }
 
-  /** Applies all in one batch. */
+  /// Applies all in one batch.
   public List<Outcome> apply(List<? extends SignedRecord> records, Source source) {
     try {
       List<Outcome> outcomes = new ArrayList<>();
@@ -179,7 +177,7 @@ public final class TestStore implements AutoCloseable {
     return outcome.status() == Outcome.Status.STORED || outcome.refusal() == Refusal.GROUP_BUSY;
   }
 
-  /** Puts in what {@link RecordFactory#HEADS} stands for. */
+  /// Puts in what [RecordFactory#HEADS] stands for.
   MemberOp withHeads(MemberOp op) {
     if (!op.prev().equals(List.of(RecordFactory.HEADS))) {
       return op;
@@ -199,12 +197,12 @@ public final class TestStore implements AutoCloseable {
         op.signed());
   }
 
-  /** The newest messages of a dialog, newest first. */
+  /// The newest messages of a dialog, newest first.
   public List<Message> dialog(Address one, Address other) {
     return messages(one, Ids.dmChat(one, other), other);
   }
 
-  /** The newest messages of a group that {@code reader} sees, newest first. */
+  /// The newest messages of a group that `reader` sees, newest first.
   public List<Message> group(Address reader, Hash chat) {
     return messages(reader, chat, null);
   }
@@ -214,7 +212,7 @@ public final class TestStore implements AutoCloseable {
     return reads.answer(new Query.Messages(reader, chat, peer, all)).messages();
   }
 
-  /** A live file as a reader finds it, or null. */
+  /// A live file as a reader finds it, or null.
   public LiveFile file(FileRef ref, Address reader) {
     return reads.answer(new Query.FileOf(ref, reader)).file();
   }
@@ -223,12 +221,12 @@ public final class TestStore implements AutoCloseable {
     return reads.answer(new Query.StoredBy(author));
   }
 
-  /** The first page of an inbox. */
+  /// The first page of an inbox.
   public List<Conversation> inbox(Address user) {
     return reads.answer(new Query.Conversations(user, InboxFilter.ALL, 500, null)).conversations();
   }
 
-  /** Addresses and roles of a group, as a member sees them. */
+  /// Addresses and roles of a group, as a member sees them.
   public Map<Address, Role> members(Address reader, Hash chat) {
     MembersPage page = reads.answer(new Query.Members(reader, chat, 500, null));
     Map<Address, Role> roles = new LinkedHashMap<>();
@@ -236,7 +234,7 @@ public final class TestStore implements AutoCloseable {
     return roles;
   }
 
-  /** Changes a row behind the store's back. */
+  /// Changes a row behind the store's back.
   public void damage(Column column, byte[] key, byte[] value) {
     try {
       if (value == null) {
@@ -249,7 +247,7 @@ public final class TestStore implements AutoCloseable {
     }
   }
 
-  /** Every row that says something of the records, in order: not when they came. */
+  /// Every row that says something of the records, in order: not when they came.
   public Map<String, String> dump() {
     Map<String, String> rows = new LinkedHashMap<>();
     for (Column column : EnumSet.complementOf(EnumSet.of(Column.ARRIVALS, Column.DIGESTS))) {
@@ -262,7 +260,7 @@ public final class TestStore implements AutoCloseable {
     return rows;
   }
 
-  /** The roots of the Merkle trees. */
+  /// The roots of the Merkle trees.
   public List<Bytes> roots() {
     return Stream.of(Domain.values()).map(domain -> index.tree(domain).root().hash()).toList();
   }

@@ -25,10 +25,8 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.Statistics;
 import org.rocksdb.TickerType;
 
-/**
- * Killing a process reveals no missing fsync, because the page cache survives. So this test reads
- * RocksDB's own count of WAL syncs.
- */
+/// Killing a process reveals no missing fsync, because the page cache survives. So this test reads
+/// RocksDB's own count of WAL syncs.
 class WalSyncTest {
 
   @TempDir private Path directory;

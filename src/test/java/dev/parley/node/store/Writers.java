@@ -5,7 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 
-/** The writers of all nodes in a Vert.x, for tests that cannot wait for an hourly task. */
+/// The writers of all nodes in a Vert.x, for tests that cannot wait for an hourly task.
 public final class Writers {
 
   private Writers() {}

@@ -26,15 +26,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 
-/**
- * What it costs an empty store to get everything from a full one, signatures aside. Arguments: how
- * many messages (300 000), over how many days (3).
- */
+/// What it costs an empty store to get everything from a full one, signatures aside. Arguments: how
+/// many messages (300 000), over how many days (3).
 public final class BootstrapBenchmark {
 
   private static final long DAY_MS = 86_400_000;
 
-  /** Counts the CPU that a store takes of the session's. */
+  /// Counts the CPU that a store takes of the session's.
   private static final class Timed implements Replica {
 
     private final Replica replica;

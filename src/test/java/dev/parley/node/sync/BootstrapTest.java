@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ranges that are missing are streamed, from whoever is there. */
+/// Ranges that are missing are streamed, from whoever is there.
 @Tag("slow")
 class BootstrapTest {
 
@@ -32,7 +32,7 @@ class BootstrapTest {
   private static final int PER_SMALL_DAY = 50;
   private static final int TOTAL = LARGE_DAYS * PER_DAY + SMALL_DAYS * PER_SMALL_DAY;
 
-  /** About 140 of the records here. */
+  /// About 140 of the records here.
   private static final int LOT_BYTES = 45_000;
 
   private final Random random = new Random(1);

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A peer that asks for sketches of everything on all its streams holds up nobody else. */
+/// A peer that asks for sketches of everything on all its streams holds up nobody else.
 class CostlyReadsAttackTest {
 
   private static final long NOW = 1_767_225_600_000L;
@@ -29,7 +29,7 @@ class CostlyReadsAttackTest {
   private final SyncServer.Shared shared = TestSessions.shared(SyncServer.MAX_RECORD_BYTES);
   private final Deque<Promise<?>> reading = new ArrayDeque<>();
 
-  /** The store, when it is as slow as it can be made. */
+  /// The store, when it is as slow as it can be made.
   private final Replica busy =
       new Replica() {
         @Override

@@ -5,19 +5,19 @@ import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
 import io.vertx.core.Future;
 
-/** A channel straight to a server, through the codec, that counts what a stream would carry. */
+/// A channel straight to a server, through the codec, that counts what a stream would carry.
 final class CountedChannel implements SyncChannel {
 
   private static final int FRAME_HEAD = 4;
 
   private final SyncServer server;
 
-  /** Bytes that are not records. */
+  /// Bytes that are not records.
   long overhead;
 
   int requests;
 
-  /** Of those that find out what differs. */
+  /// Of those that find out what differs.
   int rounds;
 
   CountedChannel(SyncServer server) {

@@ -27,9 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Strangers dial a node and take turns to feed it just enough new records to keep its attention.
- */
+/// Strangers dial a node and take turns to feed it just enough new records to keep its attention.
 @Tag("slow")
 class DripFeedAttackTest {
 
@@ -79,7 +77,7 @@ class DripFeedAttackTest {
     assertThat(attack.messages).allMatch(one -> held.contains(Bytes.of(RecordCodec.encode(one))));
   }
 
-  /** Claims many messages in every range, and sends a few of them every three seconds. */
+  /// Claims many messages in every range, and sends a few of them every three seconds.
   private Future<SyncResponse> drip(SyncRequest<?> request, SyncResponse truth) {
     if (request instanceof SyncRequest.Digests asked && asked.domain() == Domain.MESSAGES) {
       RangeDigest many = new RangeDigest(100_000, Bytes.of(new byte[ShortDigests.LENGTH]));

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Peers that always say that there is more. */
+/// Peers that always say that there is more.
 @Tag("slow")
 class EndlessPagingAttackTest {
 
   private static final int MESSAGES = 100;
 
-  /** A session of two minutes over a line on which an answer takes some twenty milliseconds. */
+  /// A session of two minutes over a line on which an answer takes some twenty milliseconds.
   private static final int MOST_REQUESTS = 6_000;
 
   @TempDir Path directory;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Peers that give back what retention has taken away, or what is to be born. */
+/// Peers that give back what retention has taken away, or what is to be born.
 @Tag("slow")
 class ExpiredReplayAttackTest {
 

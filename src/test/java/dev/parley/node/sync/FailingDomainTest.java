@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A domain that cannot be compared stops no other, and the operator is told. */
+/// A domain that cannot be compared stops no other, and the operator is told.
 @Tag("slow")
 class FailingDomainTest {
 

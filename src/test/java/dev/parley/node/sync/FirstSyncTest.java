@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When a node behind a load balancer begins to serve. */
+/// When a node behind a load balancer begins to serve.
 class FirstSyncTest {
 
   private static final int MESSAGES = 50;

@@ -24,10 +24,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/**
- * Strangers who ask a running node for all that costs it most, on several streams each. Some read
- * the answers, and some never do.
- */
+/// Strangers who ask a running node for all that costs it most, on several streams each. Some read
+/// the answers, and some never do.
 public final class HostileAsker {
 
   private static final int PEERS = 12;
@@ -37,7 +35,7 @@ public final class HostileAsker {
   private final List<Host> hosts = new ArrayList<>();
   private final List<String> errors = Collections.synchronizedList(new ArrayList<>());
 
-  /** Ends when the readers have all their answers, or have lost their streams. */
+  /// Ends when the readers have all their answers, or have lost their streams.
   public Future<Void> attack(Vertx vertx, String address) {
     List<Future<?>> attacks = new ArrayList<>();
     for (int i = 0; i < PEERS; i++) {
@@ -58,7 +56,7 @@ public final class HostileAsker {
     return host.connect(address).compose(connection -> attack(host, connection, reads));
   }
 
-  /** The same attack by one peer that is connected already. */
+  /// The same attack by one peer that is connected already.
   public Future<?> attack(Host host, Connection connection, boolean reads) {
     List<Future<?>> streams = new ArrayList<>();
     for (int i = 0; i < SyncProtocol.SERVED; i++) {
@@ -70,7 +68,7 @@ public final class HostileAsker {
     return Future.all(streams);
   }
 
-  /** Pushes the records in one frame, and returns how many of them were new. */
+  /// Pushes the records in one frame, and returns how many of them were new.
   public static Future<Integer> push(
       Host host, Connection connection, Domain domain, List<byte[]> records) {
     return connection
@@ -119,7 +117,7 @@ public final class HostileAsker {
     return Future.succeededFuture();
   }
 
-  /** Why requests of the readers have failed. */
+  /// Why requests of the readers have failed.
   public List<String> errors() {
     return List.copyOf(errors);
   }

@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** A peer that answers as one with some records would, but for what it lies about. */
+/// A peer that answers as one with some records would, but for what it lies about.
 final class Impostor {
 
   private static final RequestOptions ANSWERING =
       new RequestOptions(Prefix.INT32, SyncCodec.MAX_FRAME, 600_000, 64);
 
-  /** What is answered instead of the truth, at once or late. */
+  /// What is answered instead of the truth, at once or late.
   interface Lie extends BiFunction<SyncRequest<?>, SyncResponse, Future<SyncResponse>> {
 
     Lie NONE = (_, truth) -> Future.succeededFuture(truth);
@@ -37,7 +37,7 @@ final class Impostor {
   private final Lie lie;
   private int requests;
 
-  /** When each session began. */
+  /// When each session began.
   private final List<Long> sessions = new ArrayList<>();
 
   Impostor(Host host, MemoryReplica replica, Lie lie) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A stranger pushes one op for each of thousands of days since 1970, which never expire. */
+/// A stranger pushes one op for each of thousands of days since 1970, which never expire.
 @Tag("slow")
 class ManyDaysAttackTest {
 

@@ -25,14 +25,13 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/**
- * A replica that keeps records in memory and computes everything anew: slow, and hard to get wrong.
- */
+/// A replica that keeps records in memory and computes everything anew: slow, and hard to get
+/// wrong.
 final class MemoryReplica implements Replica {
 
   static final long DAY_MS = 86_400_000;
 
-  /** A record with all that sync computes of it. */
+  /// A record with all that sync computes of it.
   private record Entry(long hlc, Hash key, byte[] encoded, byte[] item) {
 
     static Entry of(SignedRecord record) {
@@ -52,10 +51,10 @@ final class MemoryReplica implements Replica {
   long cutoffMs;
   long fileCutoffMs;
 
-  /** Whether every query fails. */
+  /// Whether every query fails.
   boolean failing;
 
-  /** A query that would return this record fails, as with a damaged table. */
+  /// A query that would return this record fails, as with a damaged table.
   Hash unreadable;
 
   MemoryReplica(long nowMs) {
@@ -65,7 +64,7 @@ final class MemoryReplica implements Replica {
     }
   }
 
-  /** Keeps a record, of two copies the one with the lower stamp; false if that is here already. */
+  /// Keeps a record, of two copies the one with the lower stamp; false if that is here already.
   boolean add(SignedRecord record) {
     Entry entry = Entry.of(record);
     Entry held = byKey.get(record.key());
@@ -80,7 +79,7 @@ final class MemoryReplica implements Replica {
     return true;
   }
 
-  /** Keeps a record in place of any other under its key. */
+  /// Keeps a record in place of any other under its key.
   void put(SignedRecord record) {
     Entry entry = Entry.of(record);
     Entry held = byKey.put(record.key(), entry);
@@ -90,7 +89,7 @@ final class MemoryReplica implements Replica {
     entries.get(record.domain()).put(entry.position(), entry);
   }
 
-  /** All encodings in order: equal replicas are equal here, byte for byte. */
+  /// All encodings in order: equal replicas are equal here, byte for byte.
   List<Bytes> export(Domain domain) {
     return entries.get(domain).values().stream().map(entry -> Bytes.of(entry.encoded())).toList();
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node syncs with peers that have one domain more, or one less. */
+/// A node syncs with peers that have one domain more, or one less.
 @Tag("slow")
 class OtherDomainsTest {
 
@@ -34,7 +34,7 @@ class OtherDomainsTest {
   private static final Domain LAST = Domain.of(NEXT - 1);
   private static final List<Domain> OLDER = List.of(Domain.values()).subList(0, NEXT - 1);
 
-  /** Answers as a node without the last domain does. */
+  /// Answers as a node without the last domain does.
   private static final Impostor.Lie WITHOUT_LAST =
       Impostor.Lie.of((request, truth) ->
           request instanceof SyncRequest.Digests asked && asked.domain() == LAST

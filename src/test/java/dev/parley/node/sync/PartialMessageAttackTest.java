@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Peers that begin the largest messages on all their streams and end none. */
+/// Peers that begin the largest messages on all their streams and end none.
 class PartialMessageAttackTest {
 
   private static final int PEERS = 4;

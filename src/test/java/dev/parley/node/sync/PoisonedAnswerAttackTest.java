@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Peers whose answers are not what they should be. */
+/// Peers whose answers are not what they should be.
 @Tag("slow")
 class PoisonedAnswerAttackTest {
 

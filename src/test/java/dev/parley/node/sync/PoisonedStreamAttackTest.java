@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A peer that streams other records than it should is caught, and costs little until then. */
+/// A peer that streams other records than it should is caught, and costs little until then.
 @Tag("slow")
 class PoisonedStreamAttackTest {
 
@@ -119,7 +119,7 @@ class PoisonedStreamAttackTest {
     assertThat(asked).isLessThan(20);
   }
 
-  /** One byte of the text is another one: the id does not belong to it any more. */
+  /// One byte of the text is another one: the id does not belong to it any more.
   private static byte[] spoiled(byte[] record) {
     byte[] spoiled = record.clone();
     String text = new String(record, java.nio.charset.StandardCharsets.ISO_8859_1);

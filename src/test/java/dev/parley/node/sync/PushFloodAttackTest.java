@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A peer that pushes faster than a node can store. */
+/// A peer that pushes faster than a node can store.
 class PushFloodAttackTest {
 
   private static final int STREAMS = 64;
@@ -47,7 +47,7 @@ class PushFloodAttackTest {
   private Host flooder;
   private Busy busy;
 
-  /** A store whose writer does not come to an end, and counts what waits for it. */
+  /// A store whose writer does not come to an end, and counts what waits for it.
   private static final class Busy implements RecordStore {
 
     private final RecordStore store;

@@ -116,7 +116,7 @@ class RangeSyncTest {
     assertThat(ann.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES)).hasSize(4_040);
   }
 
-  /** Both have written for an hour; then one was alone for half of the next. */
+  /// Both have written for an hour; then one was alone for half of the next.
   private void outage() {
     for (int i = 0; i < 1_000; i++) {
       both(message(NOW - 7_200_000 + i * 3_600));
@@ -329,7 +329,7 @@ class RangeSyncTest {
     return message(written++, ts);
   }
 
-  /** A message in nobody's name that differs from those of other numbers. */
+  /// A message in nobody's name that differs from those of other numbers.
   static Message message(int number, long ts) {
     Signed noise = new RandomRecords(number).signed();
     Signed signed =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A read position in the future, which would silence a chat for ever: positions only grow. */
+/// A read position in the future, which would silence a chat for ever: positions only grow.
 class ReadPositionAttackTest {
 
   @TempDir Path directory;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A peer that pushes records again and again that their authors did not sign. */
+/// A peer that pushes records again and again that their authors did not sign.
 class RepeatedOffenceAttackTest {
 
   @TempDir Path directory;
@@ -89,7 +89,7 @@ class RepeatedOffenceAttackTest {
     }
   }
 
-  /** Whether there is a connection that lasts. */
+  /// Whether there is a connection that lasts.
   private boolean reconnect() {
     Future<?> dial = offender.connect(victim.addresses().getFirst().withPeer(victim.peerId()));
     attack.network.run(30 * SyncAttack.SECOND);

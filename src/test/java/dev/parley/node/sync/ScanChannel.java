@@ -7,28 +7,28 @@ import dev.parley.node.sync.wire.SyncRequest;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** A channel straight to a server that counts what is streamed, and may break. */
+/// A channel straight to a server that counts what is streamed, and may break.
 final class ScanChannel implements SyncChannel {
 
   private final CountedChannel channel;
   private int breakAt = Integer.MAX_VALUE;
 
-  /** Answers that hold parts of streams, and their records. */
+  /// Answers that hold parts of streams, and their records.
   int lots;
 
   int streamed;
 
-  /** What happens between the digests and the first stream. */
+  /// What happens between the digests and the first stream.
   Runnable beforeFirstLot = () -> {};
 
-  /** Whether to leave out all of a lot but its last record. */
+  /// Whether to leave out all of a lot but its last record.
   boolean onlyLast;
 
   ScanChannel(SyncServer server) {
     channel = new CountedChannel(server);
   }
 
-  /** So many parts of streams come through, and nothing after them. */
+  /// So many parts of streams come through, and nothing after them.
   ScanChannel breakingAt(int lots) {
     breakAt = lots;
     return this;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Peers that answer late, or little, to keep a node from those that would answer. */
+/// Peers that answer late, or little, to keep a node from those that would answer.
 @Tag("slow")
 class SlowAnswerAttackTest {
 
@@ -80,7 +80,7 @@ class SlowAnswerAttackTest {
     return (_, _) -> Promise.<SyncResponse>promise().future();
   }
 
-  /** One record after the other, each after a while. */
+  /// One record after the other, each after a while.
   private Impostor.Lie trickle(long millis) {
     return (_, truth) -> {
       if (truth instanceof SyncResponse.Records found && !found.records().isEmpty()) {

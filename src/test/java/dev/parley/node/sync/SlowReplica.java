@@ -10,7 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** A replica that stores when a test says so. */
+/// A replica that stores when a test says so.
 final class SlowReplica implements Replica {
 
   private record Lot(Domain domain, List<byte[]> records, Promise<Stored> promise) {}
@@ -22,7 +22,7 @@ final class SlowReplica implements Replica {
     this.replica = replica;
   }
 
-  /** Whether something waited. */
+  /// Whether something waited.
   boolean storeOne() {
     Lot lot = waiting.poll();
     if (lot != null) {

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A replica on a real store that believes every signature. */
+/// A replica on a real store that believes every signature.
 final class StoreReplica implements Replica {
 
   private final InlineStore store;

@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A node that is attacked by peers that lie, and an honest node. */
+/// A node that is attacked by peers that lie, and an honest node.
 final class SyncAttack implements AutoCloseable {
 
   static final long SECOND = 1_000;
   static final long MINUTE = 60_000;
 
-  /** How often a node compares itself at most in ten minutes when nothing is to be gained. */
+  /// How often a node compares itself at most in ten minutes when nothing is to be gained.
   static final int SESSIONS_IN_TEN_MINUTES = 170;
 
   final PeerNetwork network;
@@ -27,7 +27,7 @@ final class SyncAttack implements AutoCloseable {
   final RecordSigner alice;
   final RecordSigner bob;
 
-  /** Records that the honest node has and the victim has not, older than the live edge. */
+  /// Records that the honest node has and the victim has not, older than the live edge.
   final List<Message> messages = new ArrayList<>();
 
   SyncAttack(Path directory, int messages) {
@@ -47,7 +47,7 @@ final class SyncAttack implements AutoCloseable {
     return RecordSigner.stamped(alice.message(bob.address(), text, ts));
   }
 
-  /** A peer with all the records that lies of them. */
+  /// A peer with all the records that lies of them.
   Impostor impostor(Impostor.Lie lie) {
     MemoryReplica replica = new MemoryReplica(network.nowMs());
     messages.forEach(replica::add);
@@ -79,10 +79,8 @@ final class SyncAttack implements AutoCloseable {
     }
   }
 
-  /**
-   * Lets new peers open as many sync streams to the victim as it serves, and hands each to {@code
-   * abuse}. The returned list loses a stream when it is closed.
-   */
+  /// Lets new peers open as many sync streams to the victim as it serves, and hands each to
+  /// `abuse`. The returned list loses a stream when it is closed.
   List<Stream> openAllStreams(int peers, Consumer<Stream> abuse) {
     List<Stream> open = new ArrayList<>();
     for (int peer = 0; peer < peers; peer++) {

@@ -24,11 +24,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Frames that are legal in length and would be large to read. */
+/// Frames that are legal in length and would be large to read.
 @Tag("slow")
 class SyncBombAttackTest {
 
-  /** What reading a frame of 16 MiB may allocate, the frame itself not counted. */
+  /// What reading a frame of 16 MiB may allocate, the frame itself not counted.
   private static final long MOST_ALLOCATED = 2L * SyncCodec.MAX_FRAME;
 
   private static final byte EMPTY_BYTES = 0x40;
@@ -148,7 +148,7 @@ class SyncBombAttackTest {
     return new RawCbor(SyncCodec.MAX_FRAME).map(1).text(name).map(entries);
   }
 
-  /** As many of one byte as fit into a frame. */
+  /// As many of one byte as fit into a frame.
   private static byte[] array(RawCbor out, String field, byte nothing) {
     return array(out, field, nothing, SyncCodec.MAX_FRAME - 64);
   }

@@ -22,10 +22,8 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/**
- * What it costs to find and to move what differs between two stores with so many messages each.
- * Arguments: how many messages (a million).
- */
+/// What it costs to find and to move what differs between two stores with so many messages each.
+/// Arguments: how many messages (a million).
 public final class SyncCostBenchmark {
 
   private static final int[] DIFFERENCES = {0, 1, 10, 100, 1_000, 10_000};

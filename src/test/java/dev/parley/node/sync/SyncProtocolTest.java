@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Sessions over streams between hosts, in virtual time. */
+/// Sessions over streams between hosts, in virtual time.
 @Tag("slow")
 class SyncProtocolTest {
 

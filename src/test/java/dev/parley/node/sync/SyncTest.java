@@ -36,12 +36,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When nodes compare themselves, and that they hold the same afterwards. */
+/// When nodes compare themselves, and that they hold the same afterwards.
 class SyncTest {
 
   private static final long MINUTE = 60_000;
 
-  /** The latest that a session begins after a connection, with the handshakes around it. */
+  /// The latest that a session begins after a connection, with the handshakes around it.
   private static final long GREETING = 1_000;
 
   @TempDir Path directory;

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Vectors for the salt, the short keys and the digests, made by another implementation. */
+/// Vectors for the salt, the short keys and the digests, made by another implementation.
 class SyncVectorsTest {
 
   private static final Path VECTORS = Path.of("src/test/resources/vectors/sync-v2.json");
@@ -69,7 +69,7 @@ class SyncVectorsTest {
         .isEqualTo(Range.position(0x019b76daa8000000L, new byte[32]));
   }
 
-  /** The items of a set by their positions, made by the rule in the file. */
+  /// The items of a set by their positions, made by the rule in the file.
   private static NavigableMap<BigInteger, byte[]> itemsOf(JsonObject set) {
     long first = Long.parseLong(set.getString("hlc"));
     NavigableMap<BigInteger, byte[]> items = new TreeMap<>();

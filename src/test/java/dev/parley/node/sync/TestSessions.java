@@ -9,10 +9,10 @@ import io.vertx.core.Future;
 import java.util.Random;
 import java.util.function.BiFunction;
 
-/** Both sides of a session, without streams and without worker threads. */
+/// Both sides of a session, without streams and without worker threads.
 final class TestSessions {
 
-  /** Makes a session push too, as with a peer that never pulls. */
+  /// Makes a session push too, as with a peer that never pulls.
   static final SessionStats.Listener PUSHING =
       new SessionStats.Listener() {
         @Override
@@ -43,7 +43,7 @@ final class TestSessions {
     return new RangeSync(replica, channel, Domain.MESSAGES, random, workers, PUSHING);
   }
 
-  /** A channel whose answers are replaced by others of the same type. */
+  /// A channel whose answers are replaced by others of the same type.
   static SyncChannel altered(
       SyncChannel channel, BiFunction<SyncRequest<?>, SyncResponse, SyncResponse> change) {
     return new SyncChannel() {

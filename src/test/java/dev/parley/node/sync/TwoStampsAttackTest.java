@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One record with several stamps, each of which its origin might have given. */
+/// One record with several stamps, each of which its origin might have given.
 @Tag("slow")
 class TwoStampsAttackTest {
 
@@ -116,7 +116,7 @@ class TwoStampsAttackTest {
     }
   }
 
-  /** Three copies each of a record of each domain. */
+  /// Three copies each of a record of each domain.
   private List<List<SignedRecord>> copies() {
     long ts = network.nowMs() - 2 * MINUTE;
     Hash chat = Ids.dmChat(alice.address(), bob.address());

@@ -14,12 +14,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Peers that ask for the largest answers on all their streams and read none of them. */
+/// Peers that ask for the largest answers on all their streams and read none of them.
 class UnreadAnswersAttackTest {
 
   private static final int PEERS = 50;
 
-  /** A symbol has at least 13 bytes. */
+  /// A symbol has at least 13 bytes.
   private static final int SKETCH_BYTES = 13 * Symbols.MAX;
 
   @TempDir Path directory;

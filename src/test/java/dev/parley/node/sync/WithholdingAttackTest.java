@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Peers that claim records and never deliver them, or hide what they have. */
+/// Peers that claim records and never deliver them, or hide what they have.
 @Tag("slow")
 class WithholdingAttackTest {
 

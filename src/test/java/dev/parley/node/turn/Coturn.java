@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The real coturn with {@code conf/turnserver.conf}. No firewall protects its relay address. */
+/// The real coturn with `conf/turnserver.conf`. No firewall protects its relay address.
 final class Coturn implements AutoCloseable {
 
   static final String SECRET = "the-secret-of-the-test-relay";
@@ -21,7 +21,7 @@ final class Coturn implements AutoCloseable {
   final int port = FreePort.next();
   private final Process process;
 
-  /** Starts coturn without the options that begin with one of {@code omitted}. */
+  /// Starts coturn without the options that begin with one of `omitted`.
   Coturn(Path directory, String... omitted) throws IOException {
     Programs.assumeInstalled("turnserver", "turnutils_uclient");
     List<String> lines = new ArrayList<>(Files.readAllLines(Path.of("conf/turnserver.conf")));

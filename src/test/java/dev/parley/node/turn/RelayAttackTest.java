@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the real coturn allows to those who reach it through the HTTPS port. */
+/// What the real coturn allows to those who reach it through the HTTPS port.
 @Tag("slow")
 @NeedsLinux
 class RelayAttackTest {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code parley doctor} says about the real coturn. */
+/// What `parley doctor` says about the real coturn.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 @NeedsLinux
@@ -109,7 +109,7 @@ class RelayDoctorTest {
     settings.put("domain", "chat.example.org").put("https", https);
   }
 
-  /** Returns all checks of a faulty relay, also the passed ones, which only the JSON has. */
+  /// Returns all checks of a faulty relay, also the passed ones, which only the JSON has.
   private String checks(Vertx vertx, JsonObject turn) throws IOException {
     return new JsonObject(doctor(vertx, turn, 1, "--json"))
         .getJsonArray("calls").stream()

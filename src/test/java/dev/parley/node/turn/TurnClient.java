@@ -11,10 +11,8 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
 
-/**
- * Sends TURN requests over TCP, including hostile ones that coturn's own client cannot send. Each
- * returns its error code, or 0.
- */
+/// Sends TURN requests over TCP, including hostile ones that coturn's own client cannot send. Each
+/// returns its error code, or 0.
 final class TurnClient implements AutoCloseable {
 
   static final byte TCP = 6;
@@ -36,9 +34,7 @@ final class TurnClient implements AutoCloseable {
   private byte[] nonce;
   private long transaction;
 
-  /**
-   * @param credentials null for a stranger
-   */
+  /// @param credentials null for a stranger
   TurnClient(int port, TurnCredentials credentials) throws IOException {
     this.credentials = credentials;
     socket = new Socket("127.0.0.1", port);

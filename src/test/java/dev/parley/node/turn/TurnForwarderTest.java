@@ -31,13 +31,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The test plays both ends of forwarded connections, to control when each reads and closes. */
+/// The test plays both ends of forwarded connections, to control when each reads and closes.
 @Tag("slow")
 class TurnForwarderTest {
 
   private static final byte[] ALLOCATED = Arrays.copyOf(new byte[] {1, 3}, 20);
 
-  /** An error response whose transaction id, which the client chooses, looks like a success. */
+  /// An error response whose transaction id, which the client chooses, looks like a success.
   private static final byte[] CHALLENGE =
       Arrays.copyOf(new byte[] {1, 0x13, 0, 0, 0, 0, 0, 0, 1, 3}, 20);
 

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Jackson writes the same bytes as {@link RawCbor}, which does not use it. */
+/// Jackson writes the same bytes as [RawCbor], which does not use it.
 class CborOutputTest {
 
-  /** Around the lengths where a head grows, Jackson begins to chunk, and its buffers are full. */
+  /// Around the lengths where a head grows, Jackson begins to chunk, and its buffers are full.
   static IntStream lengths() {
     return IntStream.of(1, 24, 256, 3_996, 4_000, 8_000, 16_000, 65_536, Limits.RECORD_BYTES)
         .flatMap(boundary -> IntStream.of(boundary - 1, boundary, boundary + 1));

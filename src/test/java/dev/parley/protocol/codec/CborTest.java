@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The subset of RFC 8949 that the protocol uses, on the examples of the RFC's appendix A. */
+/// The subset of RFC 8949 that the protocol uses, on the examples of the RFC's appendix A.
 class CborTest {
 
   private static final HexFormat HEX = HexFormat.of();

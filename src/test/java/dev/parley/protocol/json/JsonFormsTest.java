@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Records are compared by their CBOR, which has every field, so a form cannot forget one. */
+/// Records are compared by their CBOR, which has every field, so a form cannot forget one.
 class JsonFormsTest {
 
   private static final int CASES = 300;
@@ -160,12 +160,12 @@ class JsonFormsTest {
     return Stream.generate(random).limit(CASES).toList();
   }
 
-  /** Returns a value's fields as the client reads them. */
+  /// Returns a value's fields as the client reads them.
   private static <T> FieldSource received(BiConsumer<JsonWriter, T> codec, T value) {
     return JsonTrees.fields(JsonTrees.of(codec, value));
   }
 
-  /** Returns a value's JSON as the client sends it. */
+  /// Returns a value's JSON as the client sends it.
   private static <T> byte[] sent(BiConsumer<JsonWriter, T> codec, T value) {
     return HttpTransport.JSON.toString(JsonTrees.of(codec, value)).getBytes(UTF_8);
   }

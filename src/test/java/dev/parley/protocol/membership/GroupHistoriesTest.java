@@ -20,10 +20,8 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * What the group rules promise, in random histories with hostile users and nodes. More of them:
- * {@code mvn test -Dtest=GroupHistoriesTest -Dparley.histories=100000}.
- */
+/// What the group rules promise, in random histories with hostile users and nodes. More of them:
+/// `mvn test -Dtest=GroupHistoriesTest -Dparley.histories=100000`.
 @Tag("slow")
 class GroupHistoriesTest {
 

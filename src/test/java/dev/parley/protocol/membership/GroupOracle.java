@@ -20,10 +20,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * The group rules word by word, slow and without any cleverness. Written from the documentation of
- * the protocol alone, to disagree with {@link GroupState} if either is wrong.
- */
+/// The group rules word by word, slow and without any cleverness. Written from the documentation of
+/// the protocol alone, to disagree with [GroupState] if either is wrong.
 public final class GroupOracle {
 
   private record Question(String what, MemberOp one, MemberOp other) {}
@@ -49,7 +47,7 @@ public final class GroupOracle {
     }
   }
 
-  /** The title, the heads, and the Adds that count, each with its end and whether it has power. */
+  /// The title, the heads, and the Adds that count, each with its end and whether it has power.
   public String describe() {
     if (create == null) {
       return "nothing";
@@ -87,7 +85,7 @@ public final class GroupOracle {
         .orElse(Grant.OPEN);
   }
 
-  /** The same of a state. */
+  /// The same of a state.
   public static String describe(GroupState state) {
     if (state.group() == null) {
       return "nothing";
@@ -130,7 +128,7 @@ public final class GroupOracle {
     return (T) answers.get(question);
   }
 
-  /** What an op names, directly or not, and the Create; null if any of it is missing. */
+  /// What an op names, directly or not, and the Create; null if any of it is missing.
   Set<Hash> past(MemberOp op) {
     return once(
         "past",
@@ -187,7 +185,7 @@ public final class GroupOracle {
     return isRemovalOrAddAsMember(op) && op.author().equals(op.target());
   }
 
-  /** The ops by which the admin of an Add, after it, left or stepped down. */
+  /// The ops by which the admin of an Add, after it, left or stepped down.
   private List<MemberOp> givenUp(MemberOp add) {
     return once(
         "given up",
@@ -214,7 +212,7 @@ public final class GroupOracle {
                 && ends(add).stream().allMatch(end -> isAfter(end, op)));
   }
 
-  /** Whether it is an admin's op that counts. */
+  /// Whether it is an admin's op that counts.
   boolean counts(MemberOp op) {
     return op == create
         || once("counts", op, null, () -> ops.stream().anyMatch(add -> authorizedBy(op, add)));
@@ -310,7 +308,7 @@ public final class GroupOracle {
 
   // Who is in.
 
-  /** The ops that count, and their past. */
+  /// The ops that count, and their past.
   Set<Hash> trunk() {
     return once(
         "trunk",
@@ -332,12 +330,12 @@ public final class GroupOracle {
     return op.prev().stream().filter(trunk()::contains).map(all::get).toList();
   }
 
-  /** Whether an op is after an Add, if it names only what it names of the trunk. */
+  /// Whether an op is after an Add, if it names only what it names of the trunk.
   boolean sees(MemberOp op, MemberOp add) {
     return namedOfTrunk(op).stream().anyMatch(named -> named == add || isAfter(named, add));
   }
 
-  /** The table "takes back". */
+  /// The table "takes back".
   private boolean revokes(MemberOp op, MemberOp add) {
     if (!sees(op, add)) {
       return false;

@@ -26,10 +26,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * A random history of one group: honest users at nodes that are parted now and then and whose
- * clocks differ, and hostile ones who sign anything, with any past and date, and hold it back.
- */
+/// A random history of one group: honest users at nodes that are parted now and then and whose
+/// clocks differ, and hostile ones who sign anything, with any past and date, and hold it back.
 public final class GroupWorld {
 
   private static final NodeId NODE = new RandomRecords(0).peerId();
@@ -41,7 +39,7 @@ public final class GroupWorld {
   private final ChatKind kind;
   private final Terms createTerms;
 
-  /** The keys that are mostly links and nodes; empty in a history without these roles. */
+  /// The keys that are mostly links and nodes; empty in a history without these roles.
   private final List<Address> limited = new ArrayList<>();
 
   private final List<Address> users = new ArrayList<>();
@@ -62,15 +60,13 @@ public final class GroupWorld {
     }
   }
 
-  /**
-   * @param start the time at which it begins, in milliseconds
-   * @param steps how often something happens
-   */
+  /// @param start the time at which it begins, in milliseconds
+  /// @param steps how often something happens
   public GroupWorld(long seed, long start, int steps) {
     this(seed, start, steps, false);
   }
 
-  /** A history with links too: of a closed group, a listed group, or a roster with nodes. */
+  /// A history with links too: of a closed group, a listed group, or a roster with nodes.
   public static GroupWorld withLinks(long seed, long start, int steps) {
     return new GroupWorld(seed, start, steps, true);
   }
@@ -120,7 +116,7 @@ public final class GroupWorld {
     ops.removeAll(withheld);
   }
 
-  /** A user who is the same in every history. */
+  /// A user who is the same in every history.
   public static Address user(int number) {
     byte[] value = new byte[Address.LENGTH];
     value[0] = (byte) (number + 1);
@@ -139,7 +135,7 @@ public final class GroupWorld {
     return users.getFirst();
   }
 
-  /** All that was signed and not withheld for good, in the order of signing. */
+  /// All that was signed and not withheld for good, in the order of signing.
   public List<MemberOp> ops() {
     return new ArrayList<>(ops);
   }
@@ -154,7 +150,7 @@ public final class GroupWorld {
     return list.get(random.nextInt(list.size()));
   }
 
-  /** Some ops by {@code authors} that build on each other and on the history in any way. */
+  /// Some ops by `authors` that build on each other and on the history in any way.
   public List<MemberOp> barrage(List<Address> authors) {
     List<MemberOp> barrage = new ArrayList<>();
     for (int i = 1 + random.nextInt(8); i > 0; i--) {
@@ -164,7 +160,7 @@ public final class GroupWorld {
     return barrage;
   }
 
-  /** An op by {@code author} that names {@code prev}. */
+  /// An op by `author` that names `prev`.
   public MemberOp sign(
       Address author, OpType type, Address target, Role role, String title, Set<Hash> prev) {
     return sign(author, type, target, role, title, prev, now);
@@ -205,7 +201,7 @@ public final class GroupWorld {
     return !limited.isEmpty() && chance(40) ? pick(limited) : pick(users);
   }
 
-  /** An admin makes or revokes a link or a node, or one of these signs what its role allows. */
+  /// An admin makes or revokes a link or a node, or one of these signs what its role allows.
   private void actOnLinks(Node node) {
     GroupState state = GroupState.of(node.known);
     List<Address> admins = users.stream().filter(user -> state.membership(user).isAdmin()).toList();
@@ -278,7 +274,7 @@ public final class GroupWorld {
     return op;
   }
 
-  /** An honest user does something that has an effect in the eyes of his node. */
+  /// An honest user does something that has an effect in the eyes of his node.
   private void act(Node node) {
     GroupState state = GroupState.of(node.known);
     List<Address> able = users.stream().filter(user -> state.membership(user).isMember()).toList();

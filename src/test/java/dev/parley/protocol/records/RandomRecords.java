@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Well-formed records of every shape, the same for the same seed; their signatures are noise. */
+/// Well-formed records of every shape, the same for the same seed; their signatures are noise.
 public final class RandomRecords {
 
   private final Random random;
@@ -123,12 +123,12 @@ public final class RandomRecords {
     return Signature.of(signature);
   }
 
-  /** Of any size in bits, so that every length of integer comes up. */
+  /// Of any size in bits, so that every length of integer comes up.
   public long number() {
     return random.nextLong() >>> 1 + random.nextInt(63);
   }
 
-  /** Of every length of UTF-8 sequence. */
+  /// Of every length of UTF-8 sequence.
   private String text(int maxLength) {
     int[] bounds = {0x80, 0x800, 0xd800, 0x11_0000};
     int bound = pick(Arrays.stream(bounds).boxed().toArray(Integer[]::new));

@@ -210,7 +210,7 @@ class RecordCodecTest {
     return new ArrayList<>(jackson.readTree(encoded).properties());
   }
 
-  /** Definite lengths and shortest integers, fields in the order given. */
+  /// Definite lengths and shortest integers, fields in the order given.
   private byte[] write(List<Map.Entry<String, JsonNode>> fields) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (JsonGenerator generator = jackson.createGenerator(out)) {

@@ -36,10 +36,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The CPU time and memory of a node in one process, against those of a store with an HTTP process
- * in front. Clients use TLS, and the two setups take turns. Argument: the number of listeners.
- */
+/// The CPU time and memory of a node in one process, against those of a store with an HTTP process
+/// in front. Clients use TLS, and the two setups take turns. Argument: the number of listeners.
 final class ClusterBenchmark {
 
   private static final int GROUP_MESSAGES = 100;
@@ -114,7 +112,7 @@ final class ClusterBenchmark {
     return node;
   }
 
-  /** The processes of one node, with listeners who are all in one group. */
+  /// The processes of one node, with listeners who are all in one group.
   private final class Setup {
 
     private final Map<String, JarNode> processes;
@@ -158,7 +156,7 @@ final class ClusterBenchmark {
       costs.measure("message", processes, this::send);
     }
 
-    /** Runs last, when classes and pools no longer add to the heap. */
+    /// Runs last, when classes and pools no longer add to the heap.
     void measureMemory() throws Exception {
       Map<String, ProcessResources> idle = vitals();
       printHeapGrowth("message", baseline, idle, sent);

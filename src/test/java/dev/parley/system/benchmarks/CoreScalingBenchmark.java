@@ -20,14 +20,12 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 
-/**
- * Measures durable sends at the maximum throughput with 1, 2, 4, 8 and more API verticles, up to
- * the number of cores. With fewer cores than verticles the throughput cannot grow, but the other
- * columns still show whether it would.
- */
+/// Measures durable sends at the maximum throughput with 1, 2, 4, 8 and more API verticles, up to
+/// the number of cores. With fewer cores than verticles the throughput cannot grow, but the other
+/// columns still show whether it would.
 final class CoreScalingBenchmark {
 
-  /** Every node is sized for this many cores, so that only the number of verticles differs. */
+  /// Every node is sized for this many cores, so that only the number of verticles differs.
   private static final int CORES = Math.max(8, Runtime.getRuntime().availableProcessors());
 
   private CoreScalingBenchmark() {}

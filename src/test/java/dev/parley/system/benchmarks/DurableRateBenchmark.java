@@ -20,23 +20,21 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * The latency of a send that two nodes have fsynced, at several rates. The arguments are the rates,
- * in ascending order. It prints a table on standard error, and the input of {@code plot_latency.py}
- * on standard output.
- */
+/// The latency of a send that two nodes have fsynced, at several rates. The arguments are the
+/// rates, in ascending order. It prints a table on standard error, and the input of
+/// `plot_latency.py` on standard output.
 final class DurableRateBenchmark {
 
   private static final List<Integer> RATES = List.of(250, 500, 1_000, 1_500, 2_000, 2_500, 3_000);
   private static final int WARM_UP_SECONDS = Benchmarks.SECONDS * 3 / 2;
 
-  /** A moderate rate leaves CPU time to the JIT compilers. */
+  /// A moderate rate leaves CPU time to the JIT compilers.
   private static final int WARM_UP_RATE = 1_000;
 
-  /** Three minutes by default, so that a pause that comes once a minute is always measured. */
+  /// Three minutes by default, so that a pause that comes once a minute is always measured.
   private static final int MEASURED_SECONDS = Benchmarks.SECONDS * 3;
 
-  /** The status of a send that the second node has confirmed. */
+  /// The status of a send that the second node has confirmed.
   private static final int REPLICATED = 201;
 
   private DurableRateBenchmark() {}
@@ -64,7 +62,7 @@ final class DurableRateBenchmark {
     }
   }
 
-  /** Stops at the first rate at which a send is not confirmed. */
+  /// Stops at the first rate at which a send is not confirmed.
   private static JsonArray measure(LoadRun sends, List<Integer> rates) throws Exception {
     PrintWriter table = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     JsonArray runs = new JsonArray();

@@ -38,10 +38,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.HdrHistogram.ConcurrentHistogram;
 
-/**
- * What streams of events cost, and how late events are. Arguments: {@code streams [count]}, {@code
- * latency [messages a second]}, {@code fanout [listeners]}.
- */
+/// What streams of events cost, and how late events are. Arguments: `streams [count]`, `latency
+/// [messages a second]`, `fanout [listeners]`.
 public final class EventsBenchmark {
 
   private static final int FAN_OUT_WARM_UP = 1_000;
@@ -73,10 +71,8 @@ public final class EventsBenchmark {
     }
   }
 
-  /**
-   * Opens streams over TLS at a node with 2 GB and default limits, and sends each a message. Fails
-   * unless all receive theirs.
-   */
+  /// Opens streams over TLS at a node with 2 GB and default limits, and sends each a message. Fails
+  /// unless all receive theirs.
   public void streams(int count) throws Exception {
     TemporaryCertificate certificate = TemporaryCertificate.create(directory);
     GcLog gc = new GcLog(directory.resolve("gc.log"));
@@ -129,7 +125,7 @@ public final class EventsBenchmark {
         .orElse(0);
   }
 
-  /** The CPU time of a delivery, when all listeners are in one group with 10 messages a second. */
+  /// The CPU time of a delivery, when all listeners are in one group with 10 messages a second.
   private void fanOut(int count) throws Exception {
     try (EventListeners listeners = new EventListeners(count);
         JarNode node =
@@ -171,7 +167,7 @@ public final class EventsBenchmark {
     }
   }
 
-  /** What Linux has counted for a process, in steps of 10 ms. */
+  /// What Linux has counted for a process, in steps of 10 ms.
   private record CpuTime(long userMicros, long systemMicros) {
 
     static CpuTime of(JarNode node) throws IOException {
@@ -181,10 +177,8 @@ public final class EventsBenchmark {
     }
   }
 
-  /**
-   * From the sender's request to the event, on the same node and on another. This JVM warms up
-   * against nodes that are then discarded, so that the later rounds measure only the nodes.
-   */
+  /// From the sender's request to the event, on the same node and on another. This JVM warms up
+  /// against nodes that are then discarded, so that the later rounds measure only the nodes.
   private void latency(int rate) throws Exception {
     TemporaryCertificate certificate = Benchmarks.trustedCertificate(directory);
     latency(rate, certificate, "discarded", List.of("cold generator"));
@@ -224,7 +218,7 @@ public final class EventsBenchmark {
     }
   }
 
-  /** Completes when the stream is open. */
+  /// Completes when the stream is open.
   private static Future<Void> listen(
       ParleyClient reader, Map<String, Long> sent, ConcurrentHistogram late) {
     Promise<Void> ready = Promise.promise();

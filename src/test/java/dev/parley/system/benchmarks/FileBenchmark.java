@@ -37,10 +37,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
-/**
- * What one large file costs: sent and saved with the commands, and fetched by a second node. Each
- * is a process with the default heap. The argument is the size in MB.
- */
+/// What one large file costs: sent and saved with the commands, and fetched by a second node. Each
+/// is a process with the default heap. The argument is the size in MB.
 final class FileBenchmark {
 
   private static final int WARM_UP_SENDS = 5_000;
@@ -49,14 +47,14 @@ final class FileBenchmark {
   private static final long LOOK_MILLIS = 500;
   private static final Map<String, String> PASSPHRASE = Map.of("PARLEY_PASSPHRASE", "benchmark");
 
-  /** The bytes that a transfer put on the wire, and the sends while they flowed. */
+  /// The bytes that a transfer put on the wire, and the sends while they flowed.
   private record Transfer(double seconds, long wireBytes, Histogram sends) {}
 
   private final Path directory;
   private final long size;
   private final Vertx cables = Vertx.vertx();
 
-  /** The sends have event loops of their own, which the cables do not delay. */
+  /// The sends have event loops of their own, which the cables do not delay.
   private final Vertx senders = Vertx.vertx();
 
   private final Recipient.Peer ben = new Recipient.Peer(SigningKey.random().address());
@@ -106,7 +104,7 @@ final class FileBenchmark {
     network.terminateAll();
   }
 
-  /** Texts cost CPU and bytes too, so they are measured in a round of their own. */
+  /// Texts cost CPU and bytes too, so they are measured in a round of their own.
   private boolean hasTexts() {
     return round == 2;
   }
@@ -124,7 +122,7 @@ final class FileBenchmark {
     return file;
   }
 
-  /** The CPU seconds in which one thread reads, hashes and writes the pieces, and syncs them. */
+  /// The CPU seconds in which one thread reads, hashes and writes the pieces, and syncs them.
   private double hashAndCopy(Path file) throws IOException {
     Path copy = directory.resolve("copy.bin");
     long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
@@ -159,7 +157,7 @@ final class FileBenchmark {
     System.out.printf(Locale.ROOT, "sends alone: p50=%.2f ms%n", idleMillis);
   }
 
-  /** Returns the microseconds until the answer. */
+  /// Returns the microseconds until the answer.
   private long sendText() throws Exception {
     long start = System.nanoTime();
     await(sender.send(ben, Draft.text("at " + start), WriteConcern.ACCEPTED));
@@ -236,7 +234,7 @@ final class FileBenchmark {
     reportSends(transfer);
   }
 
-  /** Waits until a transfer is done. Only those texts count beside which the file was moving. */
+  /// Waits until a transfer is done. Only those texts count beside which the file was moving.
   private Transfer measure(Callable<Boolean> isDone, LongSupplier takeTraffic) throws Exception {
     Histogram sends = new Histogram(3);
     long start = System.nanoTime();

@@ -33,11 +33,9 @@ import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/**
- * Nodes with a heap of 160 MB on a store that has grown for years: their start, their sync, and the
- * expiry of a large day. Arguments: how many messages (30 000 000), a directory that keeps the
- * store for the next run (a temporary one), and the parts to run (start, sync, late, expiry).
- */
+/// Nodes with a heap of 160 MB on a store that has grown for years: their start, their sync, and
+/// the expiry of a large day. Arguments: how many messages (30 000 000), a directory that keeps the
+/// store for the next run (a temporary one), and the parts to run (start, sync, late, expiry).
 final class GrowthBenchmark {
 
   private static final int STARTS = 5;
@@ -96,7 +94,7 @@ final class GrowthBenchmark {
     }
   }
 
-  /** Each node is killed, so each start is one after a crash. */
+  /// Each node is killed, so each start is one after a crash.
   private void start() throws Exception {
     List<Path> stores = List.of(work.resolve("empty"), nodes.copy("start"));
     List<List<Double>> seconds = List.of(new ArrayList<>(), new ArrayList<>());
@@ -138,9 +136,7 @@ final class GrowthBenchmark {
     }
   }
 
-  /**
-   * Writes batches of new messages, of those of an outage a year ago, and of any time, in turns.
-   */
+  /// Writes batches of new messages, of those of an outage a year ago, and of any time, in turns.
   private void late() throws IOException {
     Random random = new Random(2);
     long now = System.currentTimeMillis() - Hlc.DAY_MS / 100;
@@ -199,7 +195,7 @@ final class GrowthBenchmark {
     }
   }
 
-  /** Sends one message after the other, and waits until each is stored. */
+  /// Sends one message after the other, and waits until each is stored.
   private final class Sender {
     private final JarNode node;
     private final ParleyClient client;
@@ -215,7 +211,7 @@ final class GrowthBenchmark {
       return large.records() + sent - node.messages();
     }
 
-    /** Sends without pauses, so that the node's code is compiled. */
+    /// Sends without pauses, so that the node's code is compiled.
     void warmUp(Callable<Boolean> done) throws Exception {
       while (!done.call()) {
         for (int i = 0; i < SENDS_PER_ROUND; i++) {
@@ -224,7 +220,7 @@ final class GrowthBenchmark {
       }
     }
 
-    /** The milliseconds of each send, at 50 sends a second. */
+    /// The milliseconds of each send, at 50 sends a second.
     List<Double> until(Callable<Boolean> done) throws Exception {
       List<Double> millis = new ArrayList<>();
       do {

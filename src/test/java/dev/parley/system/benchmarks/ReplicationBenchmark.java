@@ -59,11 +59,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.ConcurrentHistogram;
 
-/**
- * How fast records get from process to process, all on this machine. Arguments: {@code latency
- * [writes a second]}, {@code catchup [messages]}, {@code outage [messages]}, {@code bootstrap
- * [messages]}, {@code cost [nodes]}, {@code scaling [requests a second]}.
- */
+/// How fast records get from process to process, all on this machine. Arguments: `latency [writes a
+/// second]`, `catchup [messages]`, `outage [messages]`, `bootstrap [messages]`, `cost [nodes]`,
+/// `scaling [requests a second]`.
 final class ReplicationBenchmark {
 
   private static final int SECONDS = 20;
@@ -72,13 +70,13 @@ final class ReplicationBenchmark {
   private static final long DAY_MS = 86_400_000;
   private static final int OUTAGES = 8;
 
-  /** The size of a short text when it is encrypted. */
+  /// The size of a short text when it is encrypted.
   private static final int ENCRYPTED_BYTES = 196;
 
-  /** Sync leaves what is younger to gossip, so a shorter outage takes several sessions. */
+  /// Sync leaves what is younger to gossip, so a shorter outage takes several sessions.
   private static final int EDGE_MS = 20_000;
 
-  /** The metrics asked for more often cost a node as much as a thousand messages a second. */
+  /// The metrics asked for more often cost a node as much as a thousand messages a second.
   private static final int POLL_MS = 250;
 
   private final Path directory;
@@ -110,7 +108,7 @@ final class ReplicationBenchmark {
     }
   }
 
-  /** From the client's send on one node to a read on each of the others. */
+  /// From the client's send on one node to a read on each of the others.
   private void latency(int rate) throws Exception {
     try (JarNetwork network = new JarNetwork(vertx, directory, 3)) {
       network.startAll();
@@ -167,7 +165,7 @@ final class ReplicationBenchmark {
     }
   }
 
-  /** Reads again and again; a message counts when it is there and its sending is known. */
+  /// Reads again and again; a message counts when it is there and its sending is known.
   private void watch(
       ParleyClient reader,
       Recipient to,
@@ -190,10 +188,8 @@ final class ReplicationBenchmark {
         });
   }
 
-  /**
-   * What each node spends at several rates of the whole network, spread over all nodes. The first
-   * rounds warm up. More nodes get lower rates, since they share the machine.
-   */
+  /// What each node spends at several rates of the whole network, spread over all nodes. The first
+  /// rounds warm up. More nodes get lower rates, since they share the machine.
   private void cost(int nodes) throws Exception {
     try (JarNetwork network = new JarNetwork(vertx, directory, nodes)) {
       Benchmarks.serveTls(network, Benchmarks.trustedCertificate(directory));
@@ -239,10 +235,8 @@ final class ReplicationBenchmark {
         network.takeTraffic() / seconds / nodes);
   }
 
-  /**
-   * The CPU time of three siblings, for sends to the first and for reads through nginx. Then counts
-   * the reads that fail when a node is killed.
-   */
+  /// The CPU time of three siblings, for sends to the first and for reads through nginx. Then
+  /// counts the reads that fail when a node is killed.
   private void scaling(int rate) throws Exception {
     Jar.useLauncher(CpuCosts.JAVA_OPTIONS);
     try (JarNetwork network = new JarNetwork(vertx, directory, 3)) {
@@ -299,7 +293,7 @@ final class ReplicationBenchmark {
     costs.print();
   }
 
-  /** A node that was down while others wrote so many messages within the last minutes. */
+  /// A node that was down while others wrote so many messages within the last minutes.
   private void catchUp(int count) throws Exception {
     try (JarNetwork network = new JarNetwork(vertx, directory, 2)) {
       fill(network, 0, count, 600_000);
@@ -308,7 +302,7 @@ final class ReplicationBenchmark {
     }
   }
 
-  /** A node that runs on, cut off again and again while so many messages are written elsewhere. */
+  /// A node that runs on, cut off again and again while so many messages are written elsewhere.
   private void outages(int count) throws Exception {
     try (JarNetwork network = new JarNetwork(vertx, directory, 2)) {
       network.hide();
@@ -339,7 +333,7 @@ final class ReplicationBenchmark {
     }
   }
 
-  /** An empty node, and a month of messages. */
+  /// An empty node, and a month of messages.
   private void bootstrap(int count) throws Exception {
     try (JarNetwork network = new JarNetwork(vertx, directory, 2)) {
       fill(network, 0, count, 29 * DAY_MS);

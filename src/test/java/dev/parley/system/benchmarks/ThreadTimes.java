@@ -14,13 +14,11 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
-/** Reads the times of the threads of another JVM on this machine, by JMX. */
+/// Reads the times of the threads of another JVM on this machine, by JMX.
 final class ThreadTimes implements AutoCloseable {
 
-  /**
-   * @param waitingMillis the time in which the thread was blocked on a monitor, or parked. An idle
-   *     event loop is neither, so for one this is the time that it has lost to locks.
-   */
+  /// @param waitingMillis the time in which the thread was blocked on a monitor, or parked. An idle
+  ///   event loop is neither, so for one this is the time that it has lost to locks.
   record Times(String name, long cpuMicros, long waitingMillis) {
 
     private Times minus(Times earlier) {
@@ -46,7 +44,7 @@ final class ThreadTimes implements AutoCloseable {
     threads.setThreadContentionMonitoringEnabled(true);
   }
 
-  /** Returns each thread's times since the previous call. */
+  /// Returns each thread's times since the previous call.
   List<Times> take() {
     List<Times> taken = new ArrayList<>();
     for (ThreadInfo thread : threads.dumpAllThreads(false, false, 0)) {

@@ -30,11 +30,9 @@ import java.util.function.Supplier;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
-/**
- * What {@code wait=replicated} adds to {@code wait=committed}, beside the round trip between nodes.
- * Three nodes in this JVM sync each commit, and talk through cables with a delay. The three
- * measurements take turns, so other work on the machine slows them alike.
- */
+/// What `wait=replicated` adds to `wait=committed`, beside the round trip between nodes. Three
+/// nodes in this JVM sync each commit, and talk through cables with a delay. The three measurements
+/// take turns, so other work on the machine slows them alike.
 final class WaitReplicatedBenchmark {
 
   private static final int NODES = 3;

@@ -21,18 +21,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Renders message content as text, for all terminal commands. */
+/// Renders message content as text, for all terminal commands.
 public final class ContentText {
 
   public static final String MISSING = "A message is missing here";
 
   private ContentText() {}
 
-  /**
-   * Describes content. The result is not escaped.
-   *
-   * @param save what follows the name of a file: how to save it
-   */
+  /// Describes content. The result is not escaped.
+  ///
+  /// @param save what follows the name of a file: how to save it
   public static String of(Content content, String save) {
     return switch (content.type()) {
       case TEXT -> {
@@ -50,40 +48,40 @@ public final class ContentText {
     };
   }
 
-  /** The names and sizes of files, and how to save them. */
+  /// The names and sizes of files, and how to save them.
   public static String labels(List<Attachment> files, String save) {
     return files.stream().map(Attachment::label).collect(Collectors.joining(" ")) + save;
   }
 
-  /** A mention, with the reader's own name for the user. */
+  /// A mention, with the reader's own name for the user.
   public static String of(Mention mention, Function<Address, String> name) {
     return '@' + (mention.isAll() ? TypedText.ALL : name.apply(mention.user()));
   }
 
-  /** The words of a text, with the reader's own names in its mentions. They are not escaped. */
+  /// The words of a text, with the reader's own names in its mentions. They are not escaped.
   public static String withNames(Content content, Function<Address, String> name) {
     return Markdown.withLabels(content.text(), content.markup(), mention -> of(mention, name));
   }
 
-  /** Content for a list: without Markdown, and with the reader's own names. It is not escaped. */
+  /// Content for a list: without Markdown, and with the reader's own names. It is not escaped.
   public static String summary(Content content, Function<Address, String> name) {
     return content instanceof Content.Text text && !text.text().isEmpty()
         ? Markdown.plain(text.text(), text.markup(), one -> of(one, name))
         : content.summary();
   }
 
-  /** An emoji and its count, in brackets if the user has reacted with it. */
+  /// An emoji and its count, in brackets if the user has reacted with it.
   public static String of(Reactions.Count count) {
     String label = count.emoji() + ' ' + count.count();
     return count.own() ? '[' + label + ']' : label;
   }
 
-  /** Returns the placeholder for a deleted message. */
+  /// Returns the placeholder for a deleted message.
   public static String deleted(Address author, Address by, Function<Address, String> name) {
     return by.equals(author) ? "[deleted]" : "[deleted by an admin: " + name.apply(by) + ']';
   }
 
-  /** The remarks after a message, each in parentheses. */
+  /// The remarks after a message, each in parentheses.
   public static List<String> notes(ChatMessage entry, Function<Instant, String> time) {
     return Stream.of(
             buttons(Keyboard.in(entry.content().markup())),
@@ -110,7 +108,7 @@ public final class ContentText {
     return read.time() == null ? "Read" : "Read " + time.apply(read.time());
   }
 
-  /** Describes a reaction, a vote, an edit, a delete or a new timer. The result is not escaped. */
+  /// Describes a reaction, a vote, an edit, a delete or a new timer. The result is not escaped.
   public static String change(ChatMessage change, Function<Address, String> name) {
     // Deletes and restores are never encrypted, and have no words that a warning could be about.
     boolean isWordless =
@@ -141,12 +139,10 @@ public final class ContentText {
     return content.text().isEmpty() ? label : content.text() + ' ' + label;
   }
 
-  /**
-   * Returns one placeholder for consecutive messages whose keys are missing.
-   *
-   * @param last the last of these messages
-   * @param hasMore whether more of them may exist outside the loaded page
-   */
+  /// Returns one placeholder for consecutive messages whose keys are missing.
+  ///
+  /// @param last the last of these messages
+  /// @param hasMore whether more of them may exist outside the loaded page
   public static String undecrypted(ChatMessage last, int count, boolean hasMore) {
     String messages =
         (hasMore ? "at least " : "") + (count == 1 ? "1 message" : count + " messages");
@@ -157,7 +153,7 @@ public final class ContentText {
         + ")";
   }
 
-  /** Describes the message that a reply answers. The result is not escaped. */
+  /// Describes the message that a reply answers. The result is not escaped.
   public static String of(Quote quote, Function<Address, String> name) {
     if (!quote.isKnown()) {
       return "an earlier message";

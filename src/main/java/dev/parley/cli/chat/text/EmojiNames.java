@@ -5,7 +5,7 @@ import dev.parley.base.MalformedException;
 import java.util.List;
 import java.util.Map;
 
-/** Names for common reactions, since many terminals have no emoji picker. */
+/// Names for common reactions, since many terminals have no emoji picker.
 public final class EmojiNames {
 
   private static final Map<String, String> BY_NAME =
@@ -31,7 +31,7 @@ public final class EmojiNames {
 
   private EmojiNames() {}
 
-  /** Reads an emoji or its name. Throws {@link MalformedException}. */
+  /// Reads an emoji or its name. Throws [MalformedException].
   public static String parse(String typed) {
     String emoji = BY_NAME.getOrDefault(typed, typed);
     if (!Emoji.isOne(emoji)) {

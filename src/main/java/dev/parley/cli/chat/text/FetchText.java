@@ -8,12 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Describes the progress of the history download. */
+/// Describes the progress of the history download.
 public final class FetchText {
 
-  /**
-   * A search does not warn about unfetched new messages if the last fetch is more recent than this.
-   */
+  /// A search does not warn about unfetched new messages if the last fetch is more recent than
+  /// this.
   private static final Duration RECENT = Duration.ofMinutes(1);
 
   private FetchText() {}
@@ -35,7 +34,7 @@ public final class FetchText {
         TimeText.date(period.to()));
   }
 
-  /** Describes the gaps in the stored history, which a search cannot cover. */
+  /// Describes the gaps in the stored history, which a search cannot cover.
   public static List<String> gaps(FetchProgress now) {
     List<String> lines = new ArrayList<>();
     if (now.reached() != null) {
@@ -53,7 +52,7 @@ public final class FetchText {
     return lines;
   }
 
-  /** Describes the history that a search command has not covered. */
+  /// Describes the history that a search command has not covered.
   public static List<String> notSearched(FetchProgress now, Instant time) {
     List<String> lines = gaps(now);
     String advice = "`parley chat fetch` gets the rest.";

@@ -3,15 +3,15 @@ package dev.parley.cli.chat.text;
 import dev.parley.cli.shell.Printable;
 import java.util.List;
 
-/** Formats a group's description, history setting and pinned messages. */
+/// Formats a group's description, history setting and pinned messages.
 public final class GroupInfoText {
 
-  /** The label of a pinned message. It precedes the time, where message text cannot spoof it. */
+  /// The label of a pinned message. It precedes the time, where message text cannot spoof it.
   public static final String PINNED = "[pinned] ";
 
   private GroupInfoText() {}
 
-  /** The escaped lines of a description; none if it is empty. */
+  /// The escaped lines of a description; none if it is empty.
   public static List<String> description(String text) {
     return text.lines()
         .filter(line -> !line.isBlank())

@@ -9,22 +9,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Shows listed groups, and finds the one that the user means. */
+/// Shows listed groups, and finds the one that the user means.
 public final class ListedGroupText {
 
   public static final String NONE = "There are no listed groups.";
 
   private ListedGroupText() {}
 
-  /** Whether the user has typed a link, perhaps a damaged one, and not a title or an id. */
+  /// Whether the user has typed a link, perhaps a damaged one, and not a title or an id.
   public static boolean isLink(String typed) {
     return typed.contains("#join=") || typed.contains("://");
   }
 
-  /**
-   * Finds a listed group by id or title. Titles can be spoofed, so a match must be unique, and an
-   * id is never matched against titles.
-   */
+  /// Finds a listed group by id or title. Titles can be spoofed, so a match must be unique, and an
+  /// id is never matched against titles.
   public static GroupListing find(List<GroupListing> all, String typed) {
     boolean isId = typed.matches("\\p{XDigit}{64}");
     List<GroupListing> found =

@@ -13,23 +13,19 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Messages as escaped lines, for the line mode and {@code chat read}.
- *
- * @param name names a user
- * @param save what follows the name of a file: how to save it
- */
+/// Messages as escaped lines, for the line mode and `chat read`.
+///
+/// @param name names a user
+/// @param save what follows the name of a file: how to save it
 public record MessageLines(
     Address self,
     Function<Address, String> name,
     Function<ChatMessage, String> save,
     SkippedMessages skipped) {
 
-  /**
-   * Renders messages as lines, with a read receipt below the user's last one.
-   *
-   * @param hasEarlier whether the chat has messages before these
-   */
+  /// Renders messages as lines, with a read receipt below the user's last one.
+  ///
+  /// @param hasEarlier whether the chat has messages before these
   public List<String> page(
       List<ChatMessage> oldestFirst,
       boolean hasEarlier,
@@ -56,17 +52,15 @@ public record MessageLines(
     return lines;
   }
 
-  /** Renders one message, or a placeholder if that fails. */
+  /// Renders one message, or a placeholder if that fails.
   public List<String> of(String prefix, ChatMessage entry) {
     return skipped
         .attempt(entry.chat().chat(self), entry.id(), () -> render(prefix, entry))
         .orElse(List.of("!! not shown: " + entry.id().toHex()));
   }
 
-  /**
-   * Renders one message. Quotes, gaps, poll options and reactions get separate lines, which message
-   * text cannot spoof.
-   */
+  /// Renders one message. Quotes, gaps, poll options and reactions get separate lines, which
+  /// message text cannot spoof.
   private List<String> render(String prefix, ChatMessage entry) {
     List<String> lines = new ArrayList<>();
     if (entry.missingBefore()) {

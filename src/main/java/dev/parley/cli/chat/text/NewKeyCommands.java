@@ -13,11 +13,11 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Describes other people's new keys. */
+/// Describes other people's new keys.
 public final class NewKeyCommands {
   private NewKeyCommands() {}
 
-  /** The new keys that the user can accept in a dialog, or put into a group. */
+  /// The new keys that the user can accept in a dialog, or put into a group.
   public static Future<List<NewKey>> offered(ChatClientImpl client, Recipient open) {
     return switch (open) {
       case Recipient.Peer(var peer) ->
@@ -32,10 +32,8 @@ public final class NewKeyCommands {
     };
   }
 
-  /**
-   * Returns a notice for each pending key change in a chat, with the command that accepts it. Never
-   * fails.
-   */
+  /// Returns a notice for each pending key change in a chat, with the command that accepts it.
+  /// Never fails.
   public static Future<List<String>> notices(
       ChatClientImpl client, Recipient open, Function<NewKey, String> command) {
     return offered(client, open)
@@ -46,7 +44,7 @@ public final class NewKeyCommands {
         .otherwise(List.of());
   }
 
-  /** A line for each person in a chat who has lately replaced the keys for encrypted messages. */
+  /// A line for each person in a chat who has lately replaced the keys for encrypted messages.
   public static Future<List<String>> newSecrets(ChatClientImpl client, Recipient open) {
     return client
         .encrypted()
@@ -61,9 +59,8 @@ public final class NewKeyCommands {
                 .toList());
   }
 
-  /**
-   * Says who has a new key, and who vouches for it. Addresses are shown, since names prove nothing.
-   */
+  /// Says who has a new key, and who vouches for it. Addresses are shown, since names prove
+  /// nothing.
   public static Future<List<String>> lines(
       ChatClientImpl client, List<NewKey> changes, Function<NewKey, String> ending) {
     if (changes.isEmpty()) {

@@ -7,7 +7,7 @@ import dev.parley.client.UnreachableException;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 
-/** The status and error notices of the terminal chat. */
+/// The status and error notices of the terminal chat.
 public final class Notices {
 
   public static final String NOT_MEMBER = "You are no longer in this group.";
@@ -20,17 +20,15 @@ public final class Notices {
 
   private Notices() {}
 
-  /**
-   * Explains why a dialog with a blocked user is empty, and names the command that unblocks the
-   * user.
-   */
+  /// Explains why a dialog with a blocked user is empty, and names the command that unblocks the
+  /// user.
   public static String hidden(Recipient dialog) {
     return "You have blocked this person, so their answers are hidden. To see the conversation:"
         + " parley chat unblock "
         + dialog;
   }
 
-  /** A one-line description of a failure. */
+  /// A one-line description of a failure.
   public static String of(Throwable failure) {
     if (failure instanceof UnreachableException) {
       return "No connection.";
@@ -41,7 +39,7 @@ public final class Notices {
     return failure instanceof ApiException refusal ? of(refusal) : message(failure);
   }
 
-  /** Says whether this device has the user's keys, and what to do if not. */
+  /// Says whether this device has the user's keys, and what to do if not.
   public static String of(KeyStatus status) {
     return switch (status) {
       case KeyStatus.Ready(var since) ->

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Polls and votes in the terminal, where options are numbered from 1. Nothing here is escaped. */
+/// Polls and votes in the terminal, where options are numbered from 1. Nothing here is escaped.
 public final class PollText {
 
-  /** How many voters are named below an option. */
+  /// How many voters are named below an option.
   private static final int NAMED = 20;
 
   private PollText() {}
 
-  /** Returns the label that follows a poll's question and describes its kind. */
+  /// Returns the label that follows a poll's question and describes its kind.
   public static String kind(Poll poll, Function<Instant, String> time) {
     Poll.Event event = poll.event();
     if (event == null) {
@@ -30,10 +30,8 @@ public final class PollText {
     return "event, " + time.apply(event.start()) + end;
   }
 
-  /**
-   * Renders a line for each option, and one for its voters. The option's text comes last, so that
-   * it cannot spoof a count or a name.
-   */
+  /// Renders a line for each option, and one for its voters. The option's text comes last, so that
+  /// it cannot spoof a count or a name.
   public static List<String> lines(Poll poll, Votes votes, Function<Address, String> name) {
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < poll.answers().size(); i++) {
@@ -50,7 +48,7 @@ public final class PollText {
     return lines;
   }
 
-  /** Describes a vote as a phrase that follows the voter's name. */
+  /// Describes a vote as a phrase that follows the voter's name.
   public static String describe(Content.Vote vote) {
     return vote.options().isEmpty()
         ? "took a vote back"
@@ -59,7 +57,7 @@ public final class PollText {
             .collect(Collectors.joining(", ", "voted for option ", ""));
   }
 
-  /** The indexes of the options whose numbers a user has typed; none for a single 0. */
+  /// The indexes of the options whose numbers a user has typed; none for a single 0.
   public static List<Integer> parseVote(List<String> numbers) {
     if (numbers.equals(List.of("0"))) {
       return List.of();

@@ -16,25 +16,20 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The Markdown and the mentions in a text that the user has typed.
- *
- * @param warnings one for each word that looks like a mention and is sent as ordinary text
- */
+/// The Markdown and the mentions in a text that the user has typed.
+///
+/// @param warnings one for each word that looks like a mention and is sent as ordinary text
 public record TypedText(Markup markup, List<String> warnings) {
 
   public static final String ALL = "all";
 
-  /** A string that mentions a user when it follows an at sign. */
+  /// A string that mentions a user when it follows an at sign.
   private record Label(String text, Address user) {}
 
-  /**
-   * Finds {@code @name}, {@code @address} and {@code @all}, except in code. The longest matching
-   * name wins.
-   *
-   * @param members the users who can be mentioned: a group's members, or a dialog's peer
-   * @param name returns the name of a member
-   */
+  /// Finds `@name`, `@address` and `@all`, except in code. The longest matching name wins.
+  ///
+  /// @param members the users who can be mentioned: a group's members, or a dialog's peer
+  /// @param name returns the name of a member
   public static TypedText of(
       String text,
       Address self,
@@ -70,7 +65,7 @@ public record TypedText(Markup markup, List<String> warnings) {
         warnings.stream().distinct().toList());
   }
 
-  /** Whether a text may contain a mention, so that the chat's members must be loaded. */
+  /// Whether a text may contain a mention, so that the chat's members must be loaded.
   public static boolean mayMention(String text) {
     return text.indexOf('@') >= 0;
   }
@@ -91,12 +86,12 @@ public record TypedText(Markup markup, List<String> warnings) {
     return labels;
   }
 
-  /** Whether a name would hijack the mention of everybody, or of an address. */
+  /// Whether a name would hijack the mention of everybody, or of an address.
   private static boolean isReserved(String name) {
     return name.matches("(?is)all(\\W.*)?|0x\\p{XDigit}{40}.*");
   }
 
-  /** The longest labels that are a whole word at an index. */
+  /// The longest labels that are a whole word at an index.
   private static List<Label> longest(String text, int from, List<Label> labels) {
     List<Label> found =
         labels.stream()

@@ -1,4 +1,4 @@
-/** Formats messages and notices for the terminal, and parses what users type. */
+/// Formats messages and notices for the terminal, and parses what users type.
 @NullMarked
 package dev.parley.cli.chat.text;
 

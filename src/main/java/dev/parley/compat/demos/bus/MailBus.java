@@ -5,10 +5,10 @@ import dev.parley.node.bus.BusCodec;
 import io.vertx.core.eventbus.EventBus;
 import java.util.List;
 
-/** The event bus addresses and codecs of the mail store. Its messages never leave the process. */
+/// The event bus addresses and codecs of the mail store. Its messages never leave the process.
 public final class MailBus {
 
-  /** All event bus message types. A sealed interface includes its permitted records. */
+  /// All event bus message types. A sealed interface includes its permitted records.
   private static final List<Class<?>> MESSAGES =
       List.of(
           MailChange.Batch.class,
@@ -21,15 +21,12 @@ public final class MailBus {
 
   private MailBus() {}
 
-  /**
-   * Returns the address that consumes {@link MailChange.Batch}, and replies with {@link
-   * MailChange.Done}.
-   */
+  /// Returns the address that consumes [MailChange.Batch], and replies with [MailChange.Done].
   public static String writer(Addresses node) {
     return node.prefix() + "mail";
   }
 
-  /** Returns the address that serves any {@link MailQuery}. */
+  /// Returns the address that serves any [MailQuery].
   public static String reader(Addresses node) {
     return node.prefix() + "mail-reader";
   }

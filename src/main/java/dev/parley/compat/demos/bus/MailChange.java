@@ -3,15 +3,15 @@ package dev.parley.compat.demos.bus;
 import dev.parley.protocol.Bytes;
 import java.util.List;
 
-/** A write to the mail store. The writer applies these in order. */
+/// A write to the mail store. The writer applies these in order.
 public sealed interface MailChange {
 
-  /** Estimates the change's memory usage in the write queue. */
+  /// Estimates the change's memory usage in the write queue.
   default int bytes() {
     return 64;
   }
 
-  /** See {@link MailClient#post}. */
+  /// See [MailClient#post].
   record Post(Letter letter, boolean away, int quota) implements MailChange {
     @Override
     public int bytes() {
@@ -19,7 +19,7 @@ public sealed interface MailChange {
     }
   }
 
-  /** See {@link MailClient#enqueue}. */
+  /// See [MailClient#enqueue].
   record Enqueue(Letter letter, PostResult posted) implements MailChange {
     @Override
     public int bytes() {
@@ -27,7 +27,7 @@ public sealed interface MailChange {
     }
   }
 
-  /** See {@link MailClient#delivered}. */
+  /// See [MailClient#delivered].
   record Delivered(String realm, String to, List<Long> sequences) implements MailChange {
 
     public Delivered {
@@ -42,7 +42,7 @@ public sealed interface MailChange {
     }
   }
 
-  /** See {@link MailClient#setValue}. */
+  /// See [MailClient#setValue].
   record SetValue(String realm, String name, Bytes value) implements MailChange {
 
     public SetValue {
@@ -56,7 +56,7 @@ public sealed interface MailChange {
     }
   }
 
-  /** A batch of mail store writes, sent as one event bus message. */
+  /// A batch of mail store writes, sent as one event bus message.
   record Batch(List<MailChange> changes) {
 
     public Batch {
@@ -64,7 +64,7 @@ public sealed interface MailChange {
     }
   }
 
-  /** The results of a {@link Batch}, in its order; {@link #NOTHING} for all but posts. */
+  /// The results of a [Batch], in its order; [#NOTHING] for all but posts.
   record Done(List<PostResult> posted) {
 
     public static final PostResult NOTHING = PostResult.refused(null);

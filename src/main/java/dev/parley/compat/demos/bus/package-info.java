@@ -1,4 +1,4 @@
-/** The event-bus messages between the Demos servers and their message store. */
+/// The event-bus messages between the Demos servers and their message store.
 @NullMarked
 package dev.parley.compat.demos.bus;
 

@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** A request to a Demos server, with the logic that correlates its response frames. */
+/// A request to a Demos server, with the logic that correlates its response frames.
 interface DemosCall<T> {
 
   enum Part {
-    /** The frame is not part of the response. */
+    /// The frame is not part of the response.
     OTHERS,
-    /** The frame is part of the response, and more will follow. */
+    /// The frame is part of the response, and more will follow.
     MORE,
-    /** The response is complete, unless a late frame follows. */
+    /// The response is complete, unless a late frame follows.
     SETTLE,
-    /** The response is complete. */
+    /// The response is complete.
     LAST
   }
 
@@ -24,10 +24,10 @@ interface DemosCall<T> {
 
   Part take(JsonObject frame);
 
-  /** Returns the request's result; throws if the response is an error. */
+  /// Returns the request's result; throws if the response is an error.
   T result();
 
-  /** A request with a single response frame, which may be an error. */
+  /// A request with a single response frame, which may be an error.
   final class Single<T> implements DemosCall<T> {
 
     private final String frame;

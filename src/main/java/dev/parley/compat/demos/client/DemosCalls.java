@@ -15,15 +15,13 @@ import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/**
- * The request queue of a session: keeps the order, limits the requests in flight, and waits while
- * the connection is lost. Runs on one event loop.
- */
+/// The request queue of a session: keeps the order, limits the requests in flight, and waits while
+/// the connection is lost. Runs on one event loop.
 final class DemosCalls {
 
   private static final int MAX_WAITING = 256;
 
-  /** How long to wait for a late frame that some servers send. */
+  /// How long to wait for a late frame that some servers send.
   private static final Duration STRAGGLER = Duration.ofSeconds(2);
 
   private final Vertx vertx;
@@ -36,9 +34,7 @@ final class DemosCalls {
   private boolean open;
   private int window = 1;
 
-  /**
-   * @param stuck called when a response is missing: later responses can then no longer be matched
-   */
+  /// @param stuck called when a response is missing: later responses can then no longer be matched
   DemosCalls(
       Vertx vertx, DemosOptions options, Consumer<String> writer, Consumer<Throwable> stuck) {
     this.vertx = vertx;
@@ -47,14 +43,14 @@ final class DemosCalls {
     this.stuck = stuck;
   }
 
-  /** Starts sending queued requests, with this limit on those in flight. */
+  /// Starts sending queued requests, with this limit on those in flight.
   void open(int concurrent) {
     open = true;
     window = concurrent;
     pump();
   }
 
-  /** Fails the requests in flight; waiting ones stay in the queue. */
+  /// Fails the requests in flight; waiting ones stay in the queue.
   void interrupt(Throwable cause) {
     open = false;
     for (Pending<?> pending : drained(inFlight)) {
@@ -86,7 +82,7 @@ final class DemosCalls {
     return pending.promise.future();
   }
 
-  /** Sends a registration request ahead of all queued ones. */
+  /// Sends a registration request ahead of all queued ones.
   <T> Future<T> submitFirst(DemosCall<T> call) {
     Pending<T> pending = new Pending<>(call);
     send(pending);
@@ -104,7 +100,7 @@ final class DemosCalls {
     pending.call.frames().forEach(writer);
   }
 
-  /** Passes a frame to its request; false if it belongs to none. */
+  /// Passes a frame to its request; false if it belongs to none.
   boolean take(JsonObject frame) {
     for (Iterator<Pending<?>> all = inFlight.iterator(); all.hasNext(); ) {
       Pending<?> pending = all.next();

@@ -3,7 +3,7 @@ package dev.parley.compat.demos.client;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 
-/** An error response from a Demos server, with a human-readable message. */
+/// An error response from a Demos server, with a human-readable message.
 public final class DemosException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -23,7 +23,7 @@ public final class DemosException extends RuntimeException {
     this.signaling = signaling;
   }
 
-  /** Reads an error frame; signaling and L2PS use different names for the fields. */
+  /// Reads an error frame; signaling and L2PS use different names for the fields.
   static DemosException of(JsonObject frame) {
     JsonObject payload = DemosFrameReader.payload(frame);
     String type = DemosFrameReader.text(payload, "errorType");
@@ -44,7 +44,7 @@ public final class DemosException extends RuntimeException {
     return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "…";
   }
 
-  /** Replaces cryptic server errors with messages that users understand. */
+  /// Replaces cryptic server errors with messages that users understand.
   private static String explained(String code, String details, Duration retryAfter) {
     return switch (code) {
       case "RATE_LIMITED" ->
@@ -70,27 +70,27 @@ public final class DemosException extends RuntimeException {
     return details.isEmpty() ? code : details;
   }
 
-  /** The delay before a retry, if the server named one. */
+  /// The delay before a retry, if the server named one.
   static Duration retryAfter(Throwable failure) {
     return failure instanceof DemosException error ? error.retryAfter : Duration.ZERO;
   }
 
-  /** Whether the error came from a signaling server, rather than an L2PS server. */
+  /// Whether the error came from a signaling server, rather than an L2PS server.
   boolean isOfSignaling() {
     return signaling;
   }
 
-  /** The protocol's name for the error, such as {@code PEER_NOT_FOUND}. */
+  /// The protocol's name for the error, such as `PEER_NOT_FOUND`.
   public String code() {
     return code;
   }
 
-  /** Returns the server's original error text. */
+  /// Returns the server's original error text.
   public String details() {
     return details;
   }
 
-  /** How long to wait before another attempt; zero if the server did not say. */
+  /// How long to wait before another attempt; zero if the server did not say.
   public Duration retryAfter() {
     return retryAfter;
   }

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses a server's JSON frames, with limits on their size and nesting. */
+/// Parses a server's JSON frames, with limits on their size and nesting.
 final class DemosFrameReader {
 
-  /** The token limit per frame, which bounds its parsed size and fits a list of 100 000 peers. */
+  /// The token limit per frame, which bounds its parsed size and fits a list of 100 000 peers.
   private static final int MAX_TOKENS = 110_000;
 
   private static final int MAX_DEPTH = 32;
@@ -21,7 +21,7 @@ final class DemosFrameReader {
 
   private DemosFrameReader() {}
 
-  /** Parses a frame; empty if it isn't a JSON object or is too large. */
+  /// Parses a frame; empty if it isn't a JSON object or is too large.
   static Optional<JsonObject> parse(String frame) {
     try {
       return isWithinLimits(frame) ? Optional.of(new JsonObject(frame)) : Optional.empty();
@@ -30,7 +30,7 @@ final class DemosFrameReader {
     }
   }
 
-  /** Counts tokens before parsing, since one byte of JSON can take forty bytes as objects. */
+  /// Counts tokens before parsing, since one byte of JSON can take forty bytes as objects.
   private static boolean isWithinLimits(String frame) throws IOException {
     try (JsonParser parser = JSON.createParser(frame)) {
       int tokens = 0;
@@ -53,7 +53,7 @@ final class DemosFrameReader {
     return type(frame).equals("error");
   }
 
-  /** Returns a frame's payload, or an empty object. */
+  /// Returns a frame's payload, or an empty object.
   static JsonObject payload(JsonObject frame) {
     return object(frame, "payload");
   }
@@ -62,12 +62,12 @@ final class DemosFrameReader {
     return json.getValue(name) instanceof JsonObject value ? value : new JsonObject();
   }
 
-  /** Reads a string field; empty if it is absent. */
+  /// Reads a string field; empty if it is absent.
   static String text(JsonObject json, String name) {
     return json.getValue(name) instanceof String value ? value : "";
   }
 
-  /** Reads an integer field, which some servers send as a string. */
+  /// Reads an integer field, which some servers send as a string.
   static Optional<Long> number(JsonObject json, String name) {
     Object value = json.getValue(name);
     if (value instanceof String text && text.matches("\\d{1,18}")) {
@@ -76,7 +76,7 @@ final class DemosFrameReader {
     return value instanceof Number number ? Optional.of(number.longValue()) : Optional.empty();
   }
 
-  /** Reads the strings of an array field, and skips other elements. */
+  /// Reads the strings of an array field, and skips other elements.
   static List<String> texts(JsonObject json, String name) {
     List<String> texts = new ArrayList<>();
     for (Object value : list(json, name)) {
@@ -101,7 +101,7 @@ final class DemosFrameReader {
     return json.getValue(name) instanceof JsonArray value ? value : new JsonArray();
   }
 
-  /** Reads a list of numbers as bytes; empty if it is invalid. */
+  /// Reads a list of numbers as bytes; empty if it is invalid.
   static Optional<byte[]> bytes(JsonObject json, String name, int length) {
     JsonArray values = list(json, name);
     if (values.size() != length) {

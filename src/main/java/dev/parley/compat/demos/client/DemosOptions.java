@@ -3,17 +3,15 @@ package dev.parley.compat.demos.client;
 import java.net.URI;
 import java.time.Duration;
 
-/**
- * Connection options of a client.
- *
- * @param url {@code ws://host:port} or {@code wss://host:port}, with any path
- * @param connectTimeout the timeout for a new connection
- * @param callTimeout the timeout of a request
- * @param keepAlive the ping interval for a silent server; after twice this time the connection is
- *     considered lost
- * @param firstRetry the first delay before reconnecting; it doubles with each failure
- * @param lastRetry the longest delay
- */
+/// Connection options of a client.
+///
+/// @param url `ws://host:port` or `wss://host:port`, with any path
+/// @param connectTimeout the timeout for a new connection
+/// @param callTimeout the timeout of a request
+/// @param keepAlive the ping interval for a silent server; after twice this time the connection is
+///   considered lost
+/// @param firstRetry the first delay before reconnecting; it doubles with each failure
+/// @param lastRetry the longest delay
 public record DemosOptions(
     URI url,
     Duration connectTimeout,
@@ -30,7 +28,7 @@ public record DemosOptions(
     }
   }
 
-  /** Defaults: timeouts of 10 s, pings each 30 s, reconnecting after 1 s to 30 s. */
+  /// Defaults: timeouts of 10 s, pings each 30 s, reconnecting after 1 s to 30 s.
   public static DemosOptions of(URI url) {
     return new DemosOptions(
         url,

@@ -2,13 +2,11 @@ package dev.parley.compat.demos.client;
 
 import io.vertx.core.json.JsonObject;
 
-/**
- * An encrypted message of an L2PS network.
- *
- * @param ciphertext base64
- * @param nonce base64
- * @param ephemeralKey hex, or empty
- */
+/// An encrypted message of an L2PS network.
+///
+/// @param ciphertext base64
+/// @param nonce base64
+/// @param ephemeralKey hex, or empty
 public record Encrypted(String ciphertext, String nonce, String ephemeralKey) {
 
   static Encrypted of(JsonObject json) {

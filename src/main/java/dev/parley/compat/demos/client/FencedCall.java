@@ -4,11 +4,9 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends a frame that may get no response, followed by a fence: a key request for a nonexistent id,
- * which always gets one. The server processes frames in order, so the fence's response shows that
- * the frame was handled. For servers that reorder, late responses are awaited briefly.
- */
+/// Sends a frame that may get no response, followed by a fence: a key request for a nonexistent id,
+/// which always gets one. The server processes frames in order, so the fence's response shows that
+/// the frame was handled. For servers that reorder, late responses are awaited briefly.
 final class FencedCall implements DemosCall<SendResult> {
 
   private final List<String> frames;
@@ -21,11 +19,9 @@ final class FencedCall implements DemosCall<SendResult> {
   private boolean fenced;
   private @Nullable DemosException refused;
 
-  /**
-   * @param recipient the recipient; may be empty
-   * @param fence a random id: that of the message, and of the second request
-   * @param straggling whether a late response is likely
-   */
+  /// @param recipient the recipient; may be empty
+  /// @param fence a random id: that of the message, and of the second request
+  /// @param straggling whether a late response is likely
   FencedCall(String frame, String recipient, String fence, boolean straggling) {
     this.frames = List.of(frame, SignalingFrames.requestKey(fence));
     this.recipient = recipient;
@@ -76,7 +72,7 @@ final class FencedCall implements DemosCall<SendResult> {
         && DemosFrameReader.text(DemosFrameReader.payload(frame), "targetId").equals(recipient);
   }
 
-  /** Whether a frame is the acknowledgement that some servers send for messages with an id. */
+  /// Whether a frame is the acknowledgement that some servers send for messages with an id.
   private boolean isAcknowledgement(JsonObject frame) {
     return DemosFrameReader.type(frame).equals("message_sent")
         && DemosFrameReader.text(DemosFrameReader.payload(frame), "messageId").equals(fence);

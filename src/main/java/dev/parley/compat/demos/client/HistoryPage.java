@@ -4,18 +4,14 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 
-/**
- * A page of the history between two addresses, the newest first.
- *
- * @param more whether there are older ones; request them with the last entry's time
- */
+/// A page of the history between two addresses, the newest first.
+///
+/// @param more whether there are older ones; request them with the last entry's time
 public record HistoryPage(List<Entry> messages, boolean more) {
 
-  /**
-   * A message, still encrypted.
-   *
-   * @param status the status from the server, such as {@code delivered}
-   */
+  /// A message, still encrypted.
+  ///
+  /// @param status the status from the server, such as `delivered`
   public record Entry(
       String id,
       String from,

@@ -16,17 +16,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/**
- * A client of an L2PS server, as a member of one network. Any thread may use it. Failures are
- * {@link DemosException} if the server refuses and {@link dev.parley.client.UnreachableException}
- * if it does not respond.
- */
+/// A client of an L2PS server, as a member of one network. Any thread may use it. Failures are
+/// [DemosException] if the server refuses and [dev.parley.client.UnreachableException] if it does
+/// not respond.
 public final class L2psClient {
 
-  /**
-   * The maximum page size of the history, which fits in one response even with the largest
-   * messages.
-   */
+  /// The maximum page size of the history, which fits in one response even with the largest
+  /// messages.
   public static final int MAX_PAGE = 50;
 
   private static final int MAX_ONLINE = 100_000;
@@ -42,10 +38,10 @@ public final class L2psClient {
   private final AtomicLong lastTime = new AtomicLong();
   private final Set<String> online = ConcurrentHashMap.newKeySet();
 
-  /** Whether the server echoes request ids in its responses, which older servers do not. */
+  /// Whether the server echoes request ids in its responses, which older servers do not.
   private boolean echoing;
 
-  /** Whether the server accepts only legacy proofs, without the network's name. */
+  /// Whether the server accepts only legacy proofs, without the network's name.
   private boolean older;
 
   private L2psClient(Vertx vertx, L2psOptions options, L2psListener listener) {
@@ -55,27 +51,27 @@ public final class L2psClient {
     this.session = new ReconnectingSession(vertx, options.connection(), new Protocol());
   }
 
-  /** Creates a client; call {@link #connect} to use it. */
+  /// Creates a client; call [#connect] to use it.
   public static L2psClient create(Vertx vertx, L2psOptions options, L2psListener listener) {
     return new L2psClient(vertx, options, listener);
   }
 
-  /** The address of this client: its public key in hex. */
+  /// The address of this client: its public key in hex.
   public String address() {
     return address;
   }
 
-  /** Connects and registers. A connection that is lost later is restored automatically. */
+  /// Connects and registers. A connection that is lost later is restored automatically.
   public Future<Void> connect() {
     return session.connect();
   }
 
-  /** The online members, as reported by the server. */
+  /// The online members, as reported by the server.
   public Set<String> online() {
     return Set.copyOf(online);
   }
 
-  /** Signs a text, encrypts it with the network's key and sends it. */
+  /// Signs a text, encrypts it with the network's key and sends it.
   public Future<SendResult> send(String to, String text, NetworkKey key) {
     if (text.getBytes(StandardCharsets.UTF_8).length > L2psLetter.MAX_TEXT_BYTES) {
       return Future.failedFuture(new IllegalArgumentException("a message has at most 32 KiB"));
@@ -86,11 +82,9 @@ public final class L2psClient {
         .compose(letter -> send(to, letter.encrypted(), letter.hash()));
   }
 
-  /**
-   * Sends a message that is already encrypted.
-   *
-   * @param hash unique in the network; the server drops messages with a known hash
-   */
+  /// Sends a message that is already encrypted.
+  ///
+  /// @param hash unique in the network; the server drops messages with a known hash
   public Future<SendResult> send(String to, Encrypted encrypted, String hash) {
     JsonObject payload =
         new JsonObject().put("to", to).put("encrypted", encrypted.json()).put("messageHash", hash);
@@ -108,12 +102,10 @@ public final class L2psClient {
                 : SendResult.FORWARDED);
   }
 
-  /**
-   * Fetches a page of the history with a peer, newest first.
-   *
-   * @param before the upper time limit; the epoch for none
-   * @param limit the page size, 1 to 50
-   */
+  /// Fetches a page of the history with a peer, newest first.
+  ///
+  /// @param before the upper time limit; the epoch for none
+  /// @param limit the page size, 1 to 50
   public Future<HistoryPage> history(String peer, Instant before, int limit) {
     if (limit < 1 || limit > MAX_PAGE) {
       return Future.failedFuture(
@@ -135,7 +127,7 @@ public final class L2psClient {
         });
   }
 
-  /** The addresses of all online members, including this client. */
+  /// The addresses of all online members, including this client.
   public Future<List<String>> discover() {
     return call(
         "discover",
@@ -169,10 +161,8 @@ public final class L2psClient {
     return session.call(() -> Future.succeededFuture(prepare(type, payload, time, mine, read)));
   }
 
-  /**
-   * Builds a request. Responses are correlated by request id, or else with the first request that
-   * they match.
-   */
+  /// Builds a request. Responses are correlated by request id, or else with the first request that
+  /// they match.
   private <T> DemosCall<T> prepare(
       String type,
       JsonObject payload,
@@ -216,7 +206,7 @@ public final class L2psClient {
 
   private final class Protocol implements ReconnectingSession.Protocol {
 
-    /** Registers, and falls back to a legacy proof without the network's name for older servers. */
+    /// Registers, and falls back to a legacy proof without the network's name for older servers.
     @Override
     public Future<Integer> register(ReconnectingSession.Registration registration) {
       echoing = false;

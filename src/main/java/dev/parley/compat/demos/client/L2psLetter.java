@@ -17,28 +17,24 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
-/**
- * A text message of an L2PS network: the inner envelope, encrypted with the network's key. All
- * members have that key, so a signature over the hash of sender, recipient, text and time proves
- * the author.
- *
- * @param text the text
- * @param signed whether the signature proves that the sender wrote it to this recipient
- */
+/// A text message of an L2PS network: the inner envelope, encrypted with the network's key. All
+/// members have that key, so a signature over the hash of sender, recipient, text and time proves
+/// the author.
+///
+/// @param text the text
+/// @param signed whether the signature proves that the sender wrote it to this recipient
 public record L2psLetter(String text, boolean signed) {
 
-  /** The maximum text size, which stays within the servers' limit of 128 KiB of base64. */
+  /// The maximum text size, which stays within the servers' limit of 128 KiB of base64.
   public static final int MAX_TEXT_BYTES = 32 * 1024;
 
-  /**
-   * An encrypted message, ready to send.
-   *
-   * @param hash covers the public fields and the ciphertext, since the hash of a short plaintext
-   *     could be brute-forced
-   */
+  /// An encrypted message, ready to send.
+  ///
+  /// @param hash covers the public fields and the ciphertext, since the hash of a short plaintext
+  ///   could be brute-forced
   public record Outgoing(Encrypted encrypted, String hash) {}
 
-  /** Signs and encrypts a message. CPU-intensive. */
+  /// Signs and encrypts a message. CPU-intensive.
   static Outgoing seal(
       ProofKey from, String to, String text, long timestamp, NetworkKey key, SecureRandom random) {
     String address = address(from);
@@ -57,7 +53,7 @@ public record L2psLetter(String text, boolean signed) {
     return new Outgoing(encrypted, L2psHash.of(address, to, encrypted.ciphertext(), timestamp));
   }
 
-  /** Decrypts and verifies a message. CPU-intensive. */
+  /// Decrypts and verifies a message. CPU-intensive.
   public static L2psLetter open(Encrypted encrypted, String from, String to, NetworkKey key)
       throws Undecryptable {
     byte[] plain = key.open(sealed(encrypted));
@@ -97,11 +93,9 @@ public record L2psLetter(String text, boolean signed) {
     }
   }
 
-  /**
-   * Normalizes an address that a person typed.
-   *
-   * @throws IllegalArgumentException if it is invalid
-   */
+  /// Normalizes an address that a person typed.
+  ///
+  /// @throws IllegalArgumentException if it is invalid
   public static String parseAddress(String typed) {
     String digits = typed.toLowerCase(Locale.ROOT).replaceFirst("^0x", "");
     if (!digits.matches("[0-9a-f]{64,256}")) {

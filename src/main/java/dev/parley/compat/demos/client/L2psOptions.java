@@ -4,14 +4,12 @@ import dev.parley.compat.demos.proof.ProofAlgorithm;
 import dev.parley.compat.demos.proof.ProofKey;
 import java.time.InstantSource;
 
-/**
- * Identity options of an L2PS client.
- *
- * @param connection the connection options
- * @param key the client's Ed25519 key: the public half, in hex, is its address
- * @param network the network that it joins
- * @param clock the clock for signed times
- */
+/// Identity options of an L2PS client.
+///
+/// @param connection the connection options
+/// @param key the client's Ed25519 key: the public half, in hex, is its address
+/// @param network the network that it joins
+/// @param clock the clock for signed times
 public record L2psOptions(
     DemosOptions connection, ProofKey key, String network, InstantSource clock) {
 

@@ -8,22 +8,20 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the encryption keys of recipients. Runs on the client's event loop. */
+/// Finds the encryption keys of recipients. Runs on the client's event loop.
 final class PeerKeys {
 
   private static final int MAX_CONFIRMED = 4_096;
 
-  /**
-   * A recipient's public encryption key.
-   *
-   * @param away whether the server reported the peer as offline
-   */
+  /// A recipient's public encryption key.
+  ///
+  /// @param away whether the server reported the peer as offline
   record PeerKey(KemPublicKey key, boolean away) {}
 
   private final ReconnectingSession session;
   private final KnownKeys knownKeys;
 
-  /** Peers whose stored key was confirmed on this connection. */
+  /// Peers whose stored key was confirmed on this connection.
   private final Set<String> confirmed = new HashSet<>();
 
   PeerKeys(ReconnectingSession session, KnownKeys knownKeys) {
@@ -31,17 +29,17 @@ final class PeerKeys {
     this.knownKeys = knownKeys;
   }
 
-  /** Marks all pinned keys as unconfirmed, since the new connection may lead to another server. */
+  /// Marks all pinned keys as unconfirmed, since the new connection may lead to another server.
   void reconnected() {
     confirmed.clear();
   }
 
-  /** Marks a disconnected peer's key as unconfirmed, since the peer may return with a new one. */
+  /// Marks a disconnected peer's key as unconfirmed, since the peer may return with a new one.
   void left(String peer) {
     confirmed.remove(peer);
   }
 
-  /** Requests a peer's encryption key from the server. */
+  /// Requests a peer's encryption key from the server.
   Future<PeerKey> ask(String peer) {
     return session.call(() -> Future.succeededFuture(question(peer)));
   }
@@ -66,7 +64,7 @@ final class PeerKeys {
     return new PeerKey(key, Boolean.FALSE.equals(payload.getValue("online")));
   }
 
-  /** Returns a peer's encryption key; fails if the server's differs from the pinned one. */
+  /// Returns a peer's encryption key; fails if the server's differs from the pinned one.
   Future<PeerKey> find(String peer) {
     return knownKeys
         .find(peer)

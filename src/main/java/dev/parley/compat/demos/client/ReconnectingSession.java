@@ -23,33 +23,27 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A registered connection with automatic reconnection, and its request queue. Everything runs on
- * one event loop; any thread may call its methods.
- */
+/// A registered connection with automatic reconnection, and its request queue. Everything runs on
+/// one event loop; any thread may call its methods.
 final class ReconnectingSession implements ServerConnection.Owner {
 
-  /**
-   * The longest frame; a longer one ends the connection. The limit matches the servers', so that no
-   * forwarded message does that.
-   */
+  /// The longest frame; a longer one ends the connection. The limit matches the servers', so that
+  /// no forwarded message does that.
   private static final int MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
 
-  /** The protocol-specific part of a session: signaling or L2PS. */
+  /// The protocol-specific part of a session: signaling or L2PS.
   interface Protocol {
-    /** Registers on a new connection; returns how many requests may be in flight. */
+    /// Registers on a new connection; returns how many requests may be in flight.
     Future<Integer> register(Registration registration);
 
-    /**
-     * Handles an unsolicited frame. Reading pauses until the future completes. If it fails, a
-     * message isn't acknowledged.
-     */
+    /// Handles an unsolicited frame. Reading pauses until the future completes. If it fails, a
+    /// message isn't acknowledged.
     Future<Void> pushed(JsonObject frame);
 
     void connection(ConnectionState state);
   }
 
-  /** Sends the registration requests of a new connection, ahead of all queued ones. */
+  /// Sends the registration requests of a new connection, ahead of all queued ones.
   final class Registration {
 
     private final ServerConnection on;
@@ -96,7 +90,7 @@ final class ReconnectingSession implements ServerConnection.Owner {
     this.calls = new DemosCalls(vertx, options, this::write, this::drop);
   }
 
-  /** Connects and registers. Automatic reconnection starts after the first success. */
+  /// Connects and registers. Automatic reconnection starts after the first success.
   Future<Void> connect() {
     return onLoop(() -> {
       if (closed || started) {
@@ -111,7 +105,7 @@ final class ReconnectingSession implements ServerConnection.Owner {
     return onLoop(() -> call.get().compose(calls::submit));
   }
 
-  /** Runs slow tasks on a worker thread, in order. */
+  /// Runs slow tasks on a worker thread, in order.
   <T> Future<T> compute(Callable<T> work) {
     return context.executeBlocking(work, true);
   }
@@ -129,10 +123,8 @@ final class ReconnectingSession implements ServerConnection.Owner {
     });
   }
 
-  /**
-   * Runs an action and completes its result on the session's event loop, whichever thread completes
-   * the action's future.
-   */
+  /// Runs an action and completes its result on the session's event loop, whichever thread
+  /// completes the action's future.
   <T> Future<T> onLoop(Supplier<Future<T>> action) {
     Promise<T> promise = Promise.promise();
     context.runOnContext(_ -> {
@@ -190,10 +182,8 @@ final class ReconnectingSession implements ServerConnection.Owner {
         });
   }
 
-  /**
-   * Handles a frame. Messages from a lost connection are still delivered, since the server may not
-   * resend them.
-   */
+  /// Handles a frame. Messages from a lost connection are still delivered, since the server may not
+  /// resend them.
   @Override
   public Future<Void> received(ServerConnection from, JsonObject frame) {
     boolean current = from == connection;
@@ -258,12 +248,10 @@ final class ReconnectingSession implements ServerConnection.Owner {
     return new UnreachableException(options.url(), new IOException("the connection was lost"));
   }
 
-  /**
-   * Reconnects with exponential backoff and jitter, which avoids a thundering herd after a server
-   * restart.
-   *
-   * @param least the minimum delay that the server requested
-   */
+  /// Reconnects with exponential backoff and jitter, which avoids a thundering herd after a server
+  /// restart.
+  ///
+  /// @param least the minimum delay that the server requested
   private void retry(Duration least) {
     Backoff backoff = new Backoff(options.firstRetry().toMillis(), options.lastRetry().toMillis());
     long delay = backoff.jittered(failures++, ThreadLocalRandom.current());

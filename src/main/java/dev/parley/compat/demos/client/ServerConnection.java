@@ -13,17 +13,15 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A WebSocket to a server. It delivers frames one at a time, also while it closes, since some
- * servers delete messages as soon as they are sent. Runs on one event loop.
- */
+/// A WebSocket to a server. It delivers frames one at a time, also while it closes, since some
+/// servers delete messages as soon as they are sent. Runs on one event loop.
 final class ServerConnection {
 
   interface Owner {
-    /** Handles a frame; the next one follows when the future completes. */
+    /// Handles a frame; the next one follows when the future completes.
     Future<Void> received(ServerConnection from, JsonObject frame);
 
-    /** Called when the connection is dead, or has exceeded a limit. */
+    /// Called when the connection is dead, or has exceeded a limit.
     void failed(ServerConnection connection, Throwable reason);
 
     void closed(ServerConnection connection);
@@ -31,10 +29,10 @@ final class ServerConnection {
 
   private static final Logger LOG = LoggerFactory.getLogger(ServerConnection.class);
 
-  /** How long a closing connection waits for the next frame. */
+  /// How long a closing connection waits for the next frame.
   private static final long DRAIN_MS = 3_000;
 
-  /** The maximum number of drain periods that a closing connection waits. */
+  /// The maximum number of drain periods that a closing connection waits.
   private static final int MAX_DRAINS = 20;
 
   private final Vertx vertx;
@@ -93,10 +91,8 @@ final class ServerConnection {
     finishIfIdle();
   }
 
-  /**
-   * Finishes closing once all buffered frames are delivered. A resumed socket delivers its next
-   * frame in a later task, so a check scheduled before the resume is stale.
-   */
+  /// Finishes closing once all buffered frames are delivered. A resumed socket delivers its next
+  /// frame in a later task, so a check scheduled before the resume is stale.
   private void finishIfIdle() {
     if (closed) {
       int resumesBefore = resumes;
@@ -108,7 +104,7 @@ final class ServerConnection {
     }
   }
 
-  /** Sends a frame; does nothing if the connection is closing. */
+  /// Sends a frame; does nothing if the connection is closing.
   void write(String frame) {
     if (!closing && !closed) {
       socket.writeTextMessage(frame);
@@ -131,10 +127,8 @@ final class ServerConnection {
         });
   }
 
-  /**
-   * Closes the connection; completes when all received frames were handled. It gives up if no frame
-   * arrives for 3 s, or after a minute.
-   */
+  /// Closes the connection; completes when all received frames were handled. It gives up if no
+  /// frame arrives for 3 s, or after a minute.
   Future<Void> close() {
     if (!closing) {
       closing = true;

@@ -17,18 +17,16 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A client of a signaling server. Any thread may use it. Failures are {@link DemosException} if the
- * server refuses, {@link dev.parley.client.UnreachableException} if it does not respond, {@link
- * KeyChangedException} if it reports another key for a peer than before, {@link
- * UnknownPeerException} if there is no key for a peer.
- *
- * <p>The server cannot read the messages. But it could forge their senders, and the key of a peer
- * to whom this client writes for the first time.
- */
+/// A client of a signaling server. Any thread may use it. Failures are [DemosException] if the
+/// server refuses, [dev.parley.client.UnreachableException] if it does not respond,
+/// [KeyChangedException] if it reports another key for a peer than before, [UnknownPeerException]
+/// if there is no key for a peer.
+///
+/// The server cannot read the messages. But it could forge their senders, and the key of a peer to
+/// whom this client writes for the first time.
 public final class SignalingClient {
 
-  /** The maximum text size: about the most that the original Demos client can read. */
+  /// The maximum text size: about the most that the original Demos client can read.
   public static final int MAX_TEXT_BYTES = 96 * 1024;
 
   private static final int FENCE_BYTES = 16;
@@ -47,7 +45,7 @@ public final class SignalingClient {
     this.keys = new PeerKeys(session, options.known());
   }
 
-  /** Creates a client; call {@link #connect} to use it. */
+  /// Creates a client; call [#connect] to use it.
   public static SignalingClient create(
       Vertx vertx, SignalingOptions options, SignalingListener listener) {
     return new SignalingClient(vertx, options, listener);
@@ -57,17 +55,17 @@ public final class SignalingClient {
     return options.id();
   }
 
-  /** Connects and registers. A connection that is lost later is restored automatically. */
+  /// Connects and registers. A connection that is lost later is restored automatically.
   public Future<Void> connect() {
     return session.connect();
   }
 
-  /** The ids of all online clients, including this one. */
+  /// The ids of all online clients, including this one.
   public Future<List<String>> discover() {
     return call(discovery());
   }
 
-  /** Lists the online clients without registering, so no queued messages are delivered. */
+  /// Lists the online clients without registering, so no queued messages are delivered.
   public static Future<List<String>> discover(Vertx vertx, DemosOptions server) {
     UnregisteredConnection<List<String>> visit = new UnregisteredConnection<>(discovery());
     ReconnectingSession session = new ReconnectingSession(vertx, server, visit);
@@ -85,16 +83,14 @@ public final class SignalingClient {
         frame -> DemosFrameReader.texts(DemosFrameReader.payload(frame), "peers"));
   }
 
-  /** Fetches a peer's current key from the server, ignoring pinned keys. */
+  /// Fetches a peer's current key from the server, ignoring pinned keys.
   public Future<KemPublicKey> publicKey(String peer) {
     return keys.ask(peer).map(PeerKey::key);
   }
 
-  /**
-   * Encrypts a text and sends it.
-   *
-   * @return the result, when the server has handled the message
-   */
+  /// Encrypts a text and sends it.
+  ///
+  /// @return the result, when the server has handled the message
   public Future<SendResult> send(String peer, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     if (bytes.length > MAX_TEXT_BYTES) {
@@ -110,7 +106,7 @@ public final class SignalingClient {
         .compose(frame -> call(new FencedCall(frame, peer, id, key.away())));
   }
 
-  /** Responds to a server's question. Most servers reject the response. */
+  /// Responds to a server's question. Most servers reject the response.
   public Future<Void> answer(String question, Object response) {
     String frame = SignalingFrames.response(question, response);
     return call(new FencedCall(frame, "", fence(), false)).mapEmpty();
@@ -148,10 +144,8 @@ public final class SignalingClient {
           .recover(failure -> WrongServerException.recognize(failure, true));
     }
 
-    /**
-     * Returns the bytes that a registration signs: the encryption key for a chosen name, as in the
-     * original client, or a challenge for a key id.
-     */
+    /// Returns the bytes that a registration signs: the encryption key for a chosen name, as in the
+    /// original client, or a challenge for a key id.
     private Future<byte[]> toSign(ReconnectingSession.Registration registration) {
       KemPublicKey key = options.kem().publicKey();
       if (!options.isKeyId()) {
@@ -181,10 +175,8 @@ public final class SignalingClient {
       return SignalingFrames.register(options.id(), key, options.proof(), message);
     }
 
-    /**
-     * Checks the registration response, and allows one request in flight, since responses have no
-     * request id.
-     */
+    /// Checks the registration response, and allows one request in flight, since responses have no
+    /// request id.
     private int registered(JsonObject answer) {
       if (!Boolean.TRUE.equals(DemosFrameReader.payload(answer).getValue("success"))) {
         throw new UntrustedResponseException("it does not confirm the registration");

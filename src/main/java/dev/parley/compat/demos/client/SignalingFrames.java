@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Encodes and decodes signaling frames. */
+/// Encodes and decodes signaling frames.
 final class SignalingFrames {
 
   private SignalingFrames() {}
@@ -19,12 +19,12 @@ final class SignalingFrames {
     return new JsonObject().put("type", type).put("payload", payload).encode();
   }
 
-  /** Requests a challenge, so that the signed proof cannot be replayed. */
+  /// Requests a challenge, so that the signed proof cannot be replayed.
   static String challenge() {
     return frame("register_challenge", new JsonObject());
   }
 
-  /** Returns the bytes to sign in response to a challenge. */
+  /// Returns the bytes to sign in response to a challenge.
   static byte[] challenged(String challenge, KemPublicKey key, String id) {
     return new JsonArray()
         .add("im-register-v1")
@@ -35,11 +35,9 @@ final class SignalingFrames {
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  /**
-   * Encodes a registration, which opts in to client acknowledgements.
-   *
-   * @param message the signed bytes: the key, as in the original client, or a challenge response
-   */
+  /// Encodes a registration, which opts in to client acknowledgements.
+  ///
+  /// @param message the signed bytes: the key, as in the original client, or a challenge response
   static String register(String id, KemPublicKey key, ProofKey proof, byte[] message) {
     JsonObject verification =
         new JsonObject()
@@ -72,11 +70,9 @@ final class SignalingFrames {
     return frame("request_public_key", new JsonObject().put("targetId", peer));
   }
 
-  /**
-   * Encodes a message frame.
-   *
-   * @param id the message id, for servers that acknowledge messages
-   */
+  /// Encodes a message frame.
+  ///
+  /// @param id the message id, for servers that acknowledge messages
   static String message(String peer, SealedMessage sealed, String id) {
     JsonObject message =
         new JsonObject()
@@ -93,7 +89,7 @@ final class SignalingFrames {
         "peer_response", new JsonObject().put("questionId", question).put("response", response));
   }
 
-  /** Reads an encrypted message; empty if it is something else. */
+  /// Reads an encrypted message; empty if it is something else.
   static Optional<SealedMessage> sealed(JsonObject payload) {
     JsonObject message = DemosFrameReader.object(payload, "message");
     try {

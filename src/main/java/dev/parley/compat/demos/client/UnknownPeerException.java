@@ -1,6 +1,6 @@
 package dev.parley.compat.demos.client;
 
-/** The peer is offline and its key is unknown, so nothing was sent. */
+/// The peer is offline and its key is unknown, so nothing was sent.
 public final class UnknownPeerException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -4,7 +4,7 @@ import dev.parley.base.LateInit;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 
-/** A connection for a single request that needs no registration. */
+/// A connection for a single request that needs no registration.
 final class UnregisteredConnection<T> implements ReconnectingSession.Protocol {
 
   private final DemosCall<T> question;

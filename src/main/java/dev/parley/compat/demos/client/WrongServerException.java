@@ -2,7 +2,7 @@ package dev.parley.compat.demos.client;
 
 import io.vertx.core.Future;
 
-/** A signaling client has connected to an L2PS server, or the reverse. */
+/// A signaling client has connected to an L2PS server, or the reverse.
 public final class WrongServerException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -11,7 +11,7 @@ public final class WrongServerException extends RuntimeException {
     super(message);
   }
 
-  /** Replaces a confusing error if its cause is a server of the other protocol. */
+  /// Replaces a confusing error if its cause is a server of the other protocol.
   static <T> Future<T> recognize(Throwable failure, boolean signalingWanted) {
     boolean other =
         failure instanceof DemosException error && error.isOfSignaling() != signalingWanted;

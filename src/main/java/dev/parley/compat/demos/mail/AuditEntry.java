@@ -9,15 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 
-/**
- * An entry of the mail's audit log: a message was posted. The log is a hash chain: each hash covers
- * the hash of the entry before.
- *
- * @param sequence the number of the entry, from 1
- * @param timeMs when the message was posted
- * @param content SHA-256 of the message's content
- * @param hash of this entry
- */
+/// An entry of the mail's audit log: a message was posted. The log is a hash chain: each hash
+/// covers the hash of the entry before.
+///
+/// @param sequence the number of the entry, from 1
+/// @param timeMs when the message was posted
+/// @param content SHA-256 of the message's content
+/// @param hash of this entry
 public record AuditEntry(
     long sequence, long timeMs, String realm, String from, String to, Bytes content, Bytes hash) {
 
@@ -25,7 +23,7 @@ public record AuditEntry(
 
   private static final byte[] DOMAIN = "parley/demos-log/1\0".getBytes(StandardCharsets.US_ASCII);
 
-  /** Creates an entry after the one with the hash {@code previous}. */
+  /// Creates an entry after the one with the hash `previous`.
   static AuditEntry after(
       byte[] previous,
       long sequence,
@@ -43,7 +41,7 @@ public record AuditEntry(
     return new AuditEntry(sequence, timeMs, realm, from, to, content, newHash);
   }
 
-  /** Computes this entry's hash, chained to the previous entry's. */
+  /// Computes this entry's hash, chained to the previous entry's.
   byte[] hashAfter(byte[] previous) {
     return chain(previous, sequence, body());
   }

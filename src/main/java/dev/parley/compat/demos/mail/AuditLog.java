@@ -17,29 +17,27 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Reads the audit log of the Demos servers, also of a running node, and detects tampering. */
+/// Reads the audit log of the Demos servers, also of a running node, and detects tampering.
 public final class AuditLog implements AutoCloseable {
 
   public interface Signatures {
-    /** Returns what is wrong with a signature, null if it is valid. */
+    /// Returns what is wrong with a signature, null if it is valid.
     @Nullable String findError(Bytes signer, byte[] message, byte[] signature);
   }
 
-  /** An audit log head that an operator has recorded, to detect later truncation. */
+  /// An audit log head that an operator has recorded, to detect later truncation.
   public record Head(long sequence, Bytes hash) {}
 
-  /**
-   * The result of a verification.
-   *
-   * @param entries the number of entries
-   * @param start the last entry that was removed because of its age; 0 for none
-   * @param end the last entry; an operator notes it to find out later whether entries were cut off
-   * @param checkpoints the number of signatures
-   * @param problems the number of problems
-   */
+  /// The result of a verification.
+  ///
+  /// @param entries the number of entries
+  /// @param start the last entry that was removed because of its age; 0 for none
+  /// @param end the last entry; an operator notes it to find out later whether entries were cut off
+  /// @param checkpoints the number of signatures
+  /// @param problems the number of problems
   public record Summary(long entries, long start, Head end, long checkpoints, long problems) {}
 
-  /** The number of attempts to open the log, which can fail while a running node replaces files. */
+  /// The number of attempts to open the log, which can fail while a running node replaces files.
   private static final int ATTEMPTS = 5;
 
   private final Database database;
@@ -48,11 +46,9 @@ public final class AuditLog implements AutoCloseable {
     this.database = database;
   }
 
-  /**
-   * Opens the log for reading.
-   *
-   * @param directory of the mail, see {@link MailOptions#directory}
-   */
+  /// Opens the log for reading.
+  ///
+  /// @param directory of the mail, see [MailOptions#directory]
   public static AuditLog open(Path directory) {
     StoreOptions options = StoreOptions.at(directory);
     for (int attempt = 1; ; attempt++) {
@@ -75,7 +71,7 @@ public final class AuditLog implements AutoCloseable {
     }
   }
 
-  /** Reads the entries from a number on, until the listener returns false. */
+  /// Reads the entries from a number on, until the listener returns false.
   public void read(long from, Predicate<AuditEntry> listener) {
     try (RocksIterator rows = database.scanOnce(LOG)) {
       rows.seek(MailKeys.sequence(Math.max(0, from)));
@@ -85,12 +81,10 @@ public final class AuditLog implements AutoCloseable {
     }
   }
 
-  /**
-   * Verifies the audit log's hash chain and all its signatures.
-   *
-   * @param noted an earlier head, which the log must still contain
-   * @param problems receives a description of each problem
-   */
+  /// Verifies the audit log's hash chain and all its signatures.
+  ///
+  /// @param noted an earlier head, which the log must still contain
+  /// @param problems receives a description of each problem
   public Summary verify(Signatures signatures, @Nullable Head noted, Consumer<String> problems) {
     return new Verification(signatures, noted, problems).run();
   }
@@ -111,7 +105,7 @@ public final class AuditLog implements AutoCloseable {
     private long problems;
     private Head last = new Head(start.sequence(), start.hash());
 
-    /** The last entry that is covered by a signature. */
+    /// The last entry that is covered by a signature.
     private long signed = start.sequence();
 
     Verification(Signatures signatures, @Nullable Head noted, Consumer<String> listener) {

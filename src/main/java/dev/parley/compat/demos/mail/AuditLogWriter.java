@@ -13,30 +13,26 @@ import org.rocksdb.RocksIterator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Appends to the audit log: one entry for each message, one signature for each write. For every
- * batch, call {@link #append} for its messages and then {@link #signCheckpoint}. Call {@link
- * #commit} once the batch is written, or {@link #rollBack} if it is discarded. Not thread-safe.
- */
+/// Appends to the audit log: one entry for each message, one signature for each write. For every
+/// batch, call [#append] for its messages and then [#signCheckpoint]. Call [#commit] once the batch
+/// is written, or [#rollBack] if it is discarded. Not thread-safe.
 final class AuditLogWriter {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuditLogWriter.class);
 
-  /** The key of the only row in a column. */
+  /// The key of the only row in a column.
   static final byte[] SINGLE_ROW_KEY = {};
 
-  /** The number of expired checkpoints after which {@link #removeBefore} stops. */
+  /// The number of expired checkpoints after which [#removeBefore] stops.
   private static final int MAX_EXPIRED_PER_CALL = 10_000;
 
   private final Database database;
   private final Signer signer;
 
-  /** The end of the log in the database. */
+  /// The end of the log in the database.
   private SignedCheckpoint committedHead;
 
-  /**
-   * The end of the log including the current batch; {@link #committedHead} if that adds nothing.
-   */
+  /// The end of the log including the current batch; [#committedHead] if that adds nothing.
   private SignedCheckpoint head;
 
   AuditLogWriter(Database database, Signer signer) {
@@ -46,7 +42,7 @@ final class AuditLogWriter {
     this.head = committedHead;
   }
 
-  /** Loads the audit log's head as an unsigned checkpoint. */
+  /// Loads the audit log's head as an unsigned checkpoint.
   private SignedCheckpoint loadHead() {
     try (RocksIterator entries = database.scan(MailColumn.LOG);
         RocksIterator checkpoints = database.scan(CHECKPOINTS)) {
@@ -65,13 +61,13 @@ final class AuditLogWriter {
     }
   }
 
-  /** Loads the checkpoint before the first entry. */
+  /// Loads the checkpoint before the first entry.
   static SignedCheckpoint loadStart(Database database) {
     byte[] start = database.get(LOG_START, SINGLE_ROW_KEY);
     return start == null ? SignedCheckpoint.ORIGIN : SignedCheckpoint.decode(start);
   }
 
-  /** Returns the time of the newest entry, or 0 if there is none. */
+  /// Returns the time of the newest entry, or 0 if there is none.
   static long newestMs(Database database) {
     try (RocksIterator entries = database.scan(MailColumn.LOG)) {
       entries.seekToLast();
@@ -88,12 +84,12 @@ final class AuditLogWriter {
         SignedCheckpoint.ORIGIN.signature());
   }
 
-  /** Returns the total number of entries ever appended. */
+  /// Returns the total number of entries ever appended.
   long length() {
     return committedHead.sequence();
   }
 
-  /** Adds a message's entry to the batch, chained to the previous entry by its hash. */
+  /// Adds a message's entry to the batch, chained to the previous entry by its hash.
   AuditEntry append(MailBatch batch, long timeMs, Letter letter, byte[] content)
       throws RocksDBException {
     AuditEntry entry =
@@ -110,7 +106,7 @@ final class AuditLogWriter {
     return entry;
   }
 
-  /** Adds a signed checkpoint to the batch, if the batch has new entries. */
+  /// Adds a signed checkpoint to the batch, if the batch has new entries.
   void signCheckpoint(MailBatch batch) throws RocksDBException {
     boolean hasNewEntries = head != committedHead;
     if (hasNewEntries) {
@@ -119,23 +115,21 @@ final class AuditLogWriter {
     }
   }
 
-  /** Records that the batch with the appended entries was written. */
+  /// Records that the batch with the appended entries was written.
   void commit() {
     committedHead = head;
   }
 
-  /** Discards appended entries that were not written. */
+  /// Discards appended entries that were not written.
   void rollBack() {
     head = committedHead;
   }
 
-  /**
-   * Removes old entries up to a checkpoint, and stores a signature of where the log starts now.
-   *
-   * @param latestMs entries after this time were written while the clock was ahead; they expire
-   *     with the entries that follow them
-   * @return whether there may be more to remove
-   */
+  /// Removes old entries up to a checkpoint, and stores a signature of where the log starts now.
+  ///
+  /// @param latestMs entries after this time were written while the clock was ahead; they expire
+  ///   with the entries that follow them
+  /// @return whether there may be more to remove
   boolean removeBefore(long cutoffMs, long latestMs) throws RocksDBException {
     SignedCheckpoint lastExpired = null;
     int expired = 0;
@@ -160,9 +154,7 @@ final class AuditLogWriter {
     return expired == MAX_EXPIRED_PER_CALL;
   }
 
-  /**
-   * Signs a checkpoint as the log's new start, and then deletes everything up to and including it.
-   */
+  /// Signs a checkpoint as the log's new start, and then deletes everything up to and including it.
   private void removeThrough(SignedCheckpoint last) throws RocksDBException {
     SignedCheckpoint start =
         SignedCheckpoint.sign(Kind.START, last.sequence(), last.timeMs(), last.hash(), signer);

@@ -6,12 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/**
- * A message as the mail store persists it.
- *
- * @param wasAway whether the recipient was offline
- * @param record the hash of its entry in the audit log
- */
+/// A message as the mail store persists it.
+///
+/// @param wasAway whether the recipient was offline
+/// @param record the hash of its entry in the audit log
 record LetterRow(long timeMs, boolean wasAway, byte[] id, byte[] record, Letter letter) {
 
   private static final int FIXED = 8 + 1 + MailKeys.ID + AuditEntry.HASH;

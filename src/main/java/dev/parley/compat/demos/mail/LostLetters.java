@@ -13,24 +13,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/**
- * Salvages undelivered messages from beyond the corruption in a write-ahead log, and stores them
- * again.
- */
+/// Salvages undelivered messages from beyond the corruption in a write-ahead log, and stores them
+/// again.
 final class LostLetters {
 
   private final long known;
   private final Map<Long, LetterRow> letters = new TreeMap<>();
   private final Set<Long> waiting = new HashSet<>();
 
-  /**
-   * @param known the sequence of the last message that is not lost
-   */
+  /// @param known the sequence of the last message that is not lost
   LostLetters(long known) {
     this.known = known;
   }
 
-  /** Returns a listener that collects messages from write-ahead log batches. */
+  /// Returns a listener that collects messages from write-ahead log batches.
   LogBatch.Listener of(Database database) {
     return (number, key, value) -> {
       Family family = database.family(number);
@@ -55,7 +51,7 @@ final class LostLetters {
     }
   }
 
-  /** Stores the salvaged messages, and returns their number. */
+  /// Stores the salvaged messages, and returns their number.
   int post(MailWrites writes) {
     try {
       for (Map.Entry<Long, LetterRow> entry : letters.entrySet()) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The mail store of the Demos servers: its database and verticles. */
+/// The mail store of the Demos servers: its database and verticles.
 public final class Mail implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Mail.class);
@@ -54,11 +54,9 @@ public final class Mail implements AutoCloseable {
     logged.set(writes.logged());
   }
 
-  /**
-   * Opens the database. Blocks on the disk.
-   *
-   * @throws StoreException if the directory cannot be used, with an explanation for the operator
-   */
+  /// Opens the database. Blocks on the disk.
+  ///
+  /// @throws StoreException if the directory cannot be used, with an explanation for the operator
   public static Mail open(MailOptions options, InstantSource clock) {
     return open(options, clock, System::nanoTime);
   }
@@ -78,7 +76,7 @@ public final class Mail implements AutoCloseable {
         options, MailColumn.LAYOUT, fresh -> new MailSalvage(fresh, options), always, out);
   }
 
-  /** Recovers messages from a damaged log, and logs an error if some are missing. */
+  /// Recovers messages from a damaged log, and logs an error if some are missing.
   private void recover() {
     LostLetters lost = new LostLetters(writes.logged());
     if (database.recovery().each(batch -> batch.each(lost.of(database)))) {
@@ -90,7 +88,7 @@ public final class Mail implements AutoCloseable {
     }
   }
 
-  /** Deploys the writer and the readers, which are reachable only in this process. */
+  /// Deploys the writer and the readers, which are reachable only in this process.
   public Future<Void> deploy(Vertx vertx, Addresses addresses) {
     MailBus.registerCodecs(vertx.eventBus());
     MailVerticle writer =
@@ -113,12 +111,12 @@ public final class Mail implements AutoCloseable {
         .mapEmpty();
   }
 
-  /** Returns the mail store's health warnings. Does not block. */
+  /// Returns the mail store's health warnings. Does not block.
   public List<Warning> warnings() {
     return health.warnings().with(database.damage());
   }
 
-  /** Undeploys the verticles, after the writer has finished accepted changes. */
+  /// Undeploys the verticles, after the writer has finished accepted changes.
   public Future<Void> undeploy(Vertx vertx) {
     Future<Void> silent = clocks == null ? Future.succeededFuture() : clocks.unregister();
     return silent.compose(_ -> Store.undeploy(vertx, deployments));

@@ -8,25 +8,21 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatchWithIndex;
 
-/** An atomic write batch of the mail store. Its reads see its own uncommitted writes. */
+/// An atomic write batch of the mail store. Its reads see its own uncommitted writes.
 final class MailBatch implements AutoCloseable {
 
-  /** The kinds of counters in {@link MailColumn#COUNTERS}. The key is this character and a name. */
+  /// The kinds of counters in [MailColumn#COUNTERS]. The key is this character and a name.
   enum Counted {
-    /** Counts a sender's undelivered messages. */
+    /// Counts a sender's undelivered messages.
     SENT('s'),
-    /**
-     * Counts the messages in a recipient's queue. The mark is a lower bound on their sequence
-     * numbers.
-     */
+    /// Counts the messages in a recipient's queue. The mark is a lower bound on their sequence
+    /// numbers.
     BOX('b'),
-    /** Counts a conversation's messages. The mark is the time of the latest. */
+    /// Counts a conversation's messages. The mark is the time of the latest.
     CONVERSATION('p'),
-    /**
-     * Counts a realm's names that have a value. The mark is a lower bound on their order numbers.
-     */
+    /// Counts a realm's names that have a value. The mark is a lower bound on their order numbers.
     VALUES('f'),
-    /** Holds the last order number assigned to a value, in the mark. */
+    /// Holds the last order number assigned to a value, in the mark.
     LAST_ORDER('k');
 
     private final byte letter;
@@ -40,10 +36,8 @@ final class MailBatch implements AutoCloseable {
     }
   }
 
-  /**
-   * A count, with a position marker whose meaning depends on {@link Counted}. A zero counter is not
-   * stored.
-   */
+  /// A count, with a position marker whose meaning depends on [Counted]. A zero counter is not
+  /// stored.
   record Counter(int count, long mark) {
 
     static final Counter NONE = new Counter(0, 0);
@@ -86,7 +80,7 @@ final class MailBatch implements AutoCloseable {
     rows.delete(database.handle(family), key);
   }
 
-  /** An iterator over a column including this batch. The caller closes it. */
+  /// An iterator over a column including this batch. The caller closes it.
   RocksIterator scan(Family family) {
     return database.scan(rows, family);
   }

@@ -6,10 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** The mail store's key layout. Names are hashed, since they may be long. */
+/// The mail store's key layout. Names are hashed, since they may be long.
 final class MailKeys {
 
-  /** The length of a name's hash, which makes collisions negligible. */
+  /// The length of a name's hash, which makes collisions negligible.
   static final int NAME = 20;
 
   static final int SEQUENCE = 8;
@@ -17,7 +17,7 @@ final class MailKeys {
 
   private MailKeys() {}
 
-  /** The key of a name in a realm, as a recipient and for its value. */
+  /// The key of a name in a realm, as a recipient and for its value.
   static byte[] box(String realm, String name) {
     return name('b', realm, name);
   }
@@ -30,7 +30,7 @@ final class MailKeys {
     return one.compareTo(other) <= 0 ? name('p', realm, one, other) : name('p', realm, other, one);
   }
 
-  /** Returns a message's deduplication key. */
+  /// Returns a message's deduplication key.
   static byte[] repeat(Letter letter) {
     return name('r', letter.realm(), letter.from(), letter.to(), letter.hash());
   }
@@ -57,7 +57,7 @@ final class MailKeys {
     return ByteBuffer.allocate(SEQUENCE).putLong(sequence).array();
   }
 
-  /** A key within a queue, or within the order of values. */
+  /// A key within a queue, or within the order of values.
   static byte[] at(byte[] name, long sequence) {
     return ByteBuffer.allocate(NAME + SEQUENCE).put(name).putLong(sequence).array();
   }

@@ -5,18 +5,16 @@ import dev.parley.node.store.db.StoreOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/**
- * Options of the mail, the store of the Demos servers.
- *
- * @param store directory, durability and queue limit
- * @param keepLetters how long messages are kept, waiting or in the history
- * @param keepLog how long the audit log is kept; {@link Duration#ZERO} to keep it forever
- * @param boxLimit the most messages in a recipient's queue
- * @param conversationLimit the most messages in the history of two users; beyond this limit, the
- *     oldest are deleted
- * @param nameLimit the most names with a value in a realm
- * @param signer signs the audit log
- */
+/// Options of the mail, the store of the Demos servers.
+///
+/// @param store directory, durability and queue limit
+/// @param keepLetters how long messages are kept, waiting or in the history
+/// @param keepLog how long the audit log is kept; [Duration#ZERO] to keep it forever
+/// @param boxLimit the most messages in a recipient's queue
+/// @param conversationLimit the most messages in the history of two users; beyond this limit, the
+///   oldest are deleted
+/// @param nameLimit the most names with a value in a realm
+/// @param signer signs the audit log
 public record MailOptions(
     StoreOptions store,
     Duration keepLetters,
@@ -40,7 +38,7 @@ public record MailOptions(
     return data.resolve("demos");
   }
 
-  /** The defaults under {@code data}, with the disk settings of {@code records}. */
+  /// The defaults under `data`, with the disk settings of `records`.
   public static MailOptions at(Path data, StoreOptions records, Signer signer) {
     StoreOptions store =
         new StoreOptions(

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/** The recipients' offline queues, with message counts per sender and recipient. */
+/// The recipients' offline queues, with message counts per sender and recipient.
 final class MailQueue {
 
   private final MailBatch batch;
@@ -22,7 +22,7 @@ final class MailQueue {
     this.boxLimit = boxLimit;
   }
 
-  /** Why a message can't be queued, null if it can. */
+  /// Why a message can't be queued, null if it can.
   PostResult.@Nullable Kind refusal(Letter letter, int quota) throws RocksDBException {
     byte[] sender = MailKeys.sender(letter.realm(), letter.from());
     if (batch.counter(Counted.SENT, sender).count() >= quota) {
@@ -47,7 +47,7 @@ final class MailQueue {
     batch.counter(Counted.BOX, box, inBox.plus(1).marked(first));
   }
 
-  /** Removes a message from a queue, and deletes it if it has no history. Ignores unknown ones. */
+  /// Removes a message from a queue, and deletes it if it has no history. Ignores unknown ones.
   void remove(byte[] box, long sequence) throws RocksDBException {
     byte[] key = MailKeys.at(box, sequence);
     byte[] row = batch.get(QUEUE, key);

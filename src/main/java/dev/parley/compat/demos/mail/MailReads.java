@@ -27,13 +27,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Serves queries to the mail store. Thread-safe; blocks on disk I/O. */
+/// Serves queries to the mail store. Thread-safe; blocks on disk I/O.
 final class MailReads {
 
-  /** A page of history ends with the message that reaches this size. */
+  /// A page of history ends with the message that reaches this size.
   private static final int HISTORY_BYTES = 1 << 20;
 
-  /** The size limit for a page of an offline queue, which is sent to a client in one burst. */
+  /// The size limit for a page of an offline queue, which is sent to a client in one burst.
   private static final int QUEUE_BYTES = 128 << 10;
 
   private static final byte[] LAST_ID = new byte[MailKeys.ID];
@@ -98,7 +98,7 @@ final class MailReads {
         row.letter().content());
   }
 
-  /** Reads a message, which may have been deleted since the iterator was opened. */
+  /// Reads a message, which may have been deleted since the iterator was opened.
   private @Nullable LetterRow letter(long sequence) {
     byte[] row = database.get(LETTERS, MailKeys.sequence(sequence));
     return row == null ? null : LetterRow.decode(row);

@@ -26,13 +26,11 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/**
- * Copies the mail into a new database: messages, queues, values of names and the audit log. All
- * other rows are computed from them.
- *
- * <p>Tables may still contain messages that were deleted after delivery. The old database shows
- * which ones if it can be opened; otherwise they are delivered again.
- */
+/// Copies the mail into a new database: messages, queues, values of names and the audit log. All
+/// other rows are computed from them.
+///
+/// Tables may still contain messages that were deleted after delivery. The old database shows which
+/// ones if it can be opened; otherwise they are delivered again.
 final class MailSalvage implements Salvage {
 
   private static final Set<MailColumn> TAKEN =
@@ -149,7 +147,7 @@ final class MailSalvage implements Salvage {
     }
   }
 
-  /** Copies a queue entry, unless its message is lost. */
+  /// Copies a queue entry, unless its message is lost.
   private void queueEntry(byte[] key, byte[] value) throws RocksDBException {
     byte[] sequence = Keys.slice(key, MailKeys.NAME, MailKeys.SEQUENCE);
     if (batch.get(LETTERS, sequence) == null) {

@@ -12,16 +12,14 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** Stores a value for each name, such as its owner's key. Above the limit it evicts the oldest. */
+/// Stores a value for each name, such as its owner's key. Above the limit it evicts the oldest.
 final class MailValues {
 
-  /**
-   * Eviction skips up to this number of names with waiting messages. Otherwise an attacker could
-   * evict the key that protects a mailbox, by registering many names.
-   */
+  /// Eviction skips up to this number of names with waiting messages. Otherwise an attacker could
+  /// evict the key that protects a mailbox, by registering many names.
   private static final int MAX_SKIPPED = 16;
 
-  /** The name of the counter for order numbers. */
+  /// The name of the counter for order numbers.
   static final byte[] ALL = {};
 
   private final MailBatch batch;

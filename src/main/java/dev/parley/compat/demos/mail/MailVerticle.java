@@ -26,10 +26,8 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The mail store's single writer, on one worker thread. With group commit, all queued changes share
- * one write, one audit log signature and one fsync, and are then acknowledged in order.
- */
+/// The mail store's single writer, on one worker thread. With group commit, all queued changes
+/// share one write, one audit log signature and one fsync, and are then acknowledged in order.
 final class MailVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(MailVerticle.class);
@@ -135,7 +133,7 @@ final class MailVerticle extends VerticleBase {
     return new Done(posted);
   }
 
-  /** Deletes one chunk of expired data, and yields to other writes before the next. */
+  /// Deletes one chunk of expired data, and yields to other writes before the next.
   private void expire() {
     if (queue.isStopped()) {
       return;
@@ -156,7 +154,7 @@ final class MailVerticle extends VerticleBase {
     }
   }
 
-  /** Serves mail store queries on its own worker thread. */
+  /// Serves mail store queries on its own worker thread.
   static final class Reader extends VerticleBase {
 
     private final Addresses addresses;

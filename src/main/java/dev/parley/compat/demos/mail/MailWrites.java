@@ -25,13 +25,11 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** Applies changes to the mail store in batches. Not thread-safe. */
+/// Applies changes to the mail store in batches. Not thread-safe.
 final class MailWrites implements AutoCloseable {
 
-  /**
-   * How far a message's time may run ahead of the clock to stay distinct within its conversation,
-   * so that a client can page by time alone. Beyond this limit, messages get equal times.
-   */
+  /// How far a message's time may run ahead of the clock to stay distinct within its conversation,
+  /// so that a client can page by time alone. Beyond this limit, messages get equal times.
   private static final long AHEAD_MS = 1_000;
 
   private final Database database;
@@ -62,7 +60,7 @@ final class MailWrites implements AutoCloseable {
     values = new MailValues(batch, options.nameLimit());
   }
 
-  /** Applies a change, which becomes visible with {@link #write}. */
+  /// Applies a change, which becomes visible with [#write].
   PostResult apply(MailChange change) throws RocksDBException {
     switch (change) {
       case MailChange.Post post -> {
@@ -80,7 +78,7 @@ final class MailWrites implements AutoCloseable {
     return MailChange.Done.NOTHING;
   }
 
-  /** Writes all applied changes atomically. */
+  /// Writes all applied changes atomically.
   void write() throws RocksDBException {
     log.signCheckpoint(batch);
     batch.write();
@@ -88,7 +86,7 @@ final class MailWrites implements AutoCloseable {
     batch.clear();
   }
 
-  /** Discards applied changes that were not written. */
+  /// Discards applied changes that were not written.
   void reset() {
     log.rollBack();
     batch.clear();
@@ -179,7 +177,7 @@ final class MailWrites implements AutoCloseable {
     queue.add(letter, posted.sequence());
   }
 
-  /** Trims a conversation that exceeds its limit, by deleting a batch of its oldest messages. */
+  /// Trims a conversation that exceeds its limit, by deleting a batch of its oldest messages.
   private void shorten(byte[] pair, int count) throws RocksDBException {
     int limit = options.conversationLimit();
     if (count <= limit + limit / 8) {
@@ -212,11 +210,9 @@ final class MailWrites implements AutoCloseable {
     }
   }
 
-  /**
-   * Deletes expired messages, at most {@code limit}, and writes the change.
-   *
-   * @return the number of deleted messages
-   */
+  /// Deletes expired messages, at most `limit`, and writes the change.
+  ///
+  /// @return the number of deleted messages
   int expire(int limit) throws RocksDBException {
     long end = endOfOld(expiryClock.nowMs() - options.keepLetters().toMillis(), limit);
     int deleted = 0;
@@ -236,10 +232,8 @@ final class MailWrites implements AutoCloseable {
     return deleted;
   }
 
-  /**
-   * The last of at most {@code limit} messages before the cutoff, -1 if there is none. Messages
-   * with a time in the future count as old: the clock was ahead when they arrived.
-   */
+  /// The last of at most `limit` messages before the cutoff, -1 if there is none. Messages with a
+  /// time in the future count as old: the clock was ahead when they arrived.
   private long endOfOld(long cutoffMs, int limit) {
     long latest = expiryClock.latestMs() + AHEAD_MS;
     long end = -1;
@@ -258,7 +252,7 @@ final class MailWrites implements AutoCloseable {
     return end;
   }
 
-  /** Removes expired entries of the audit log; true if there may be more. */
+  /// Removes expired entries of the audit log; true if there may be more.
   boolean expireLog() throws RocksDBException {
     return !options.keepLog().isZero()
         && log.removeBefore(

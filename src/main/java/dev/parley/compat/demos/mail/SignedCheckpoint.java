@@ -5,24 +5,22 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
 
-/**
- * A signed checkpoint of the audit log: the node's signature over an entry's hash, which covers all
- * earlier entries.
- *
- * @param sequence the number of the last covered entry
- * @param timeMs the time of that entry
- * @param hash the hash of that entry
- * @param signer the node's public key, in libp2p's encoding
- */
+/// A signed checkpoint of the audit log: the node's signature over an entry's hash, which covers
+/// all earlier entries.
+///
+/// @param sequence the number of the last covered entry
+/// @param timeMs the time of that entry
+/// @param hash the hash of that entry
+/// @param signer the node's public key, in libp2p's encoding
 public record SignedCheckpoint(
     long sequence, long timeMs, Bytes hash, Bytes signer, Bytes signature) {
 
   public record Signer(Bytes key, UnaryOperator<byte[]> sign) {}
 
   enum Kind {
-    /** The checkpoint attests that the log contains all entries up to it. */
+    /// The checkpoint attests that the log contains all entries up to it.
     END("parley/demos-log/end/1\0"),
-    /** The checkpoint attests that the node has pruned all entries up to it. */
+    /// The checkpoint attests that the node has pruned all entries up to it.
     START("parley/demos-log/start/1\0");
 
     private final byte[] domain;
@@ -32,7 +30,7 @@ public record SignedCheckpoint(
     }
   }
 
-  /** The checkpoint before the first entry. */
+  /// The checkpoint before the first entry.
   static final SignedCheckpoint ORIGIN =
       new SignedCheckpoint(0, 0, Bytes.of(new byte[AuditEntry.HASH]), Bytes.EMPTY, Bytes.EMPTY);
 
@@ -43,7 +41,7 @@ public record SignedCheckpoint(
     return new SignedCheckpoint(sequence, timeMs, hash, signer.key(), Bytes.of(signature));
   }
 
-  /** Returns the bytes that a checkpoint's signature covers. */
+  /// Returns the bytes that a checkpoint's signature covers.
   byte[] message(Kind kind) {
     return ByteBuffer.allocate(kind.domain.length + 8 + 8 + AuditEntry.HASH)
         .put(kind.domain)

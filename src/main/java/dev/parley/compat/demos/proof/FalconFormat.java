@@ -7,10 +7,8 @@ import org.bouncycastle.pqc.crypto.falcon.FalconParameters;
 import org.bouncycastle.pqc.crypto.falcon.FalconPublicKeyParameters;
 import org.bouncycastle.pqc.crypto.falcon.FalconSigner;
 
-/**
- * Converts Falcon-512 signatures between the layout of the Demos clients (length, salt, header,
- * signature) and that of BouncyCastle (header, salt, signature).
- */
+/// Converts Falcon-512 signatures between the layout of the Demos clients (length, salt, header,
+/// signature) and that of BouncyCastle (header, salt, signature).
 final class FalconFormat {
 
   static final int PUBLIC_KEY_BYTES = 897;
@@ -21,7 +19,7 @@ final class FalconFormat {
   private static final int SALT_BYTES = 40;
   private static final int BODY_START = Short.BYTES + SALT_BYTES;
 
-  /** An upper bound on the size of a compressed Falcon-512 signature. */
+  /// An upper bound on the size of a compressed Falcon-512 signature.
   private static final int MAX_SIGNATURE_BYTES = 1024;
 
   private FalconFormat() {}

@@ -10,7 +10,7 @@ import org.bouncycastle.crypto.kems.MLKEMExtractor;
 import org.bouncycastle.crypto.params.MLKEMParameters;
 import org.bouncycastle.crypto.params.MLKEMPrivateKeyParameters;
 
-/** The private ML-KEM-768 key, which decrypts messages. */
+/// The private ML-KEM-768 key, which decrypts messages.
 public final class KemKey {
 
   private final MLKEMPrivateKeyParameters secret;
@@ -25,7 +25,7 @@ public final class KemKey {
     return publicKey;
   }
 
-  /** Decrypts a message. This does not authenticate its sender. */
+  /// Decrypts a message. This does not authenticate its sender.
   public byte[] open(SealedMessage message) throws Undecryptable {
     byte[] sealed = message.encryptedData().view();
     if (message.cipherText().length() != SealedMessage.CIPHER_TEXT_BYTES) {
@@ -48,7 +48,7 @@ public final class KemKey {
     }
   }
 
-  /** An AES-256-GCM cipher; the nonce is the beginning of {@code nonce}. */
+  /// An AES-256-GCM cipher; the nonce is the beginning of `nonce`.
   static Cipher cipher(int mode, byte[] key, byte[] nonce) throws GeneralSecurityException {
     Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
     GCMParameterSpec parameters =
@@ -57,7 +57,7 @@ public final class KemKey {
     return cipher;
   }
 
-  /** Hides the key, so that a log never contains it. */
+  /// Hides the key, so that a log never contains it.
   @Override
   public String toString() {
     return "KemKey";

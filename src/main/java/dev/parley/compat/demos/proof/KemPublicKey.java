@@ -11,16 +11,12 @@ import org.bouncycastle.crypto.kems.MLKEMGenerator;
 import org.bouncycastle.crypto.params.MLKEMParameters;
 import org.bouncycastle.crypto.params.MLKEMPublicKeyParameters;
 
-/**
- * A validated ML-KEM-768 public key, which encrypts messages for the owner of its {@link KemKey}.
- */
+/// A validated ML-KEM-768 public key, which encrypts messages for the owner of its [KemKey].
 public final class KemPublicKey {
 
   public static final int LENGTH = 1184;
 
-  /**
-   * The ML-KEM modulus q. Except for its last 32 bytes, a key consists of 12-bit numbers below q.
-   */
+  /// The ML-KEM modulus q. Except for its last 32 bytes, a key consists of 12-bit numbers below q.
   private static final int MODULUS = 3329;
 
   private static final int SEED_BYTES = 32;
@@ -33,13 +29,13 @@ public final class KemPublicKey {
     this.parameters = new MLKEMPublicKeyParameters(MLKEMParameters.ml_kem_768, encoded.toArray());
   }
 
-  /** Throws {@link IllegalArgumentException} if these bytes are not a valid key. */
+  /// Throws [IllegalArgumentException] if these bytes are not a valid key.
   public static KemPublicKey of(byte[] encoded) {
     return parse(encoded)
         .orElseThrow(() -> new IllegalArgumentException("not an ML-KEM-768 public key"));
   }
 
-  /** Parses and validates a key (FIPS 203, 7.2); empty if it is invalid. */
+  /// Parses and validates a key (FIPS 203, 7.2); empty if it is invalid.
   public static Optional<KemPublicKey> parse(byte[] encoded) {
     return encoded.length == LENGTH && isReduced(encoded)
         ? Optional.of(new KemPublicKey(Bytes.of(encoded.clone())))
@@ -60,7 +56,7 @@ public final class KemPublicKey {
     return encoded;
   }
 
-  /** Encrypts a text so that only the key's owner reads it. */
+  /// Encrypts a text so that only the key's owner reads it.
   public SealedMessage seal(byte[] text, SecureRandom random) {
     byte[] nonce = new byte[SealedMessage.NONCE_BYTES];
     random.nextBytes(nonce);

@@ -6,7 +6,7 @@ import java.security.SecureRandom;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 
-/** The AES-256-GCM key that the members of an L2PS network share. */
+/// The AES-256-GCM key that the members of an L2PS network share.
 public final class NetworkKey {
 
   public static final int LENGTH = 32;
@@ -19,7 +19,7 @@ public final class NetworkKey {
     this.key = key;
   }
 
-  /** Wraps a network key. Throws {@link IllegalArgumentException} unless it has 32 bytes. */
+  /// Wraps a network key. Throws [IllegalArgumentException] unless it has 32 bytes.
   public static NetworkKey of(byte[] key) {
     if (key.length != LENGTH) {
       throw new IllegalArgumentException("a network's key has 32 bytes, not " + key.length);
@@ -55,7 +55,7 @@ public final class NetworkKey {
     }
   }
 
-  /** Hides the key, so that a log never contains it. */
+  /// Hides the key, so that a log never contains it.
   @Override
   public String toString() {
     return "NetworkKey";

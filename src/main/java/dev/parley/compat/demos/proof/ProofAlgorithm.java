@@ -7,9 +7,9 @@ import org.bouncycastle.crypto.params.MLDSAPublicKeyParameters;
 import org.bouncycastle.crypto.signers.MLDSASigner;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** The signature algorithms for registrations. */
+/// The signature algorithms for registrations.
 public enum ProofAlgorithm {
-  /** ML-DSA-65 in pure mode with an empty context, over the unchanged message. */
+  /// ML-DSA-65 in pure mode with an empty context, over the unchanged message.
   ML_DSA("ml-dsa", 1952) {
     @Override
     boolean holds(byte[] publicKey, byte[] message, byte[] signature) {
@@ -23,7 +23,7 @@ public enum ProofAlgorithm {
     }
   },
 
-  /** Falcon-512, over the message after JavaScript has decoded and encoded it as text. */
+  /// Falcon-512, over the message after JavaScript has decoded and encoded it as text.
   FALCON("falcon", FalconFormat.PUBLIC_KEY_BYTES) {
     @Override
     boolean holds(byte[] publicKey, byte[] message, byte[] signature) {
@@ -31,10 +31,8 @@ public enum ProofAlgorithm {
     }
   },
 
-  /**
-   * Ed25519, over the unchanged message or, as the Demos SDK signs, over the same text as {@link
-   * #FALCON}.
-   */
+  /// Ed25519, over the unchanged message or, as the Demos SDK signs, over the same text as
+  /// [#FALCON].
   ED25519("ed25519", Ed25519.PUBLIC_KEY_SIZE) {
     @Override
     boolean holds(byte[] publicKey, byte[] message, byte[] signature) {
@@ -66,17 +64,15 @@ public enum ProofAlgorithm {
     return wireName;
   }
 
-  /** The length of a public key; it is different for each algorithm. */
+  /// The length of a public key; it is different for each algorithm.
   public int publicKeyBytes() {
     return publicKeyBytes;
   }
 
-  /**
-   * Verifies a signature.
-   *
-   * @throws InvalidProof if the key or signature is malformed; the original server responds with
-   *     INTERNAL_ERROR then
-   */
+  /// Verifies a signature.
+  ///
+  /// @throws InvalidProof if the key or signature is malformed; the original server responds with
+  ///   INTERNAL_ERROR then
   public boolean verify(byte[] publicKey, byte[] message, byte[] signature) {
     if (publicKey.length != publicKeyBytes) {
       throw new InvalidProof(

@@ -13,7 +13,7 @@ import org.bouncycastle.pqc.crypto.falcon.FalconKeyPairGenerator;
 import org.bouncycastle.pqc.crypto.falcon.FalconParameters;
 import org.bouncycastle.pqc.crypto.falcon.FalconPublicKeyParameters;
 
-/** A private signing key of one algorithm. */
+/// A private signing key of one algorithm.
 public final class ProofKey {
 
   private interface Signing {
@@ -30,7 +30,7 @@ public final class ProofKey {
     this.signing = signing;
   }
 
-  /** The Ed25519 key with this seed of 32 bytes (RFC 8032). It signs its input as text. */
+  /// The Ed25519 key with this seed of 32 bytes (RFC 8032). It signs its input as text.
   public static ProofKey ed25519(byte[] seed) {
     if (seed.length != Ed25519.SECRET_KEY_SIZE) {
       throw new IllegalArgumentException("an ed25519 seed has 32 bytes, not " + seed.length);
@@ -86,7 +86,7 @@ public final class ProofKey {
     return algorithm;
   }
 
-  /** A copy of the public key, as the protocol writes it. */
+  /// A copy of the public key, as the protocol writes it.
   public byte[] publicKey() {
     return publicKey.clone();
   }
@@ -95,7 +95,7 @@ public final class ProofKey {
     return signing.sign(message);
   }
 
-  /** Omits the private key, so that it is never logged. */
+  /// Omits the private key, so that it is never logged.
   @Override
   public String toString() {
     return "ProofKey[" + algorithm + "]";

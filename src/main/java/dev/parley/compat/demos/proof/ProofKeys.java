@@ -7,10 +7,10 @@ import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
 
-/** Derives all of a user's keys from one master seed. CPU-intensive. */
+/// Derives all of a user's keys from one master seed. CPU-intensive.
 public final class ProofKeys {
 
-  /** The recommended length of a new master seed. */
+  /// The recommended length of a new master seed.
   public static final int MASTER_BYTES = 128;
 
   private static final int MIN_MASTER_BYTES = 32;
@@ -26,7 +26,7 @@ public final class ProofKeys {
     this.master = master;
   }
 
-  /** Throws {@link IllegalArgumentException} unless the seed has 32 to 1024 bytes. */
+  /// Throws [IllegalArgumentException] unless the seed has 32 to 1024 bytes.
   public static ProofKeys fromMaster(byte[] master) {
     if (master.length < MIN_MASTER_BYTES || master.length > MAX_MASTER_BYTES) {
       throw new IllegalArgumentException(
@@ -57,10 +57,8 @@ public final class ProofKeys {
     return derived;
   }
 
-  /**
-   * Hashes bytes as a list of decimals, for compatibility: the Demos clients pass an array to a
-   * library that hashes its string form.
-   */
+  /// Hashes bytes as a list of decimals, for compatibility: the Demos clients pass an array to a
+  /// library that hashes its string form.
   private static byte[] digestOfDecimals(byte[] derived) {
     StringJoiner text = new StringJoiner(",");
     for (byte b : derived) {
@@ -69,7 +67,7 @@ public final class ProofKeys {
     return Digests.sha256(text.toString().getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Hides the seed, so that a log never contains it. */
+  /// Hides the seed, so that a log never contains it.
   @Override
   public String toString() {
     return "ProofKeys";

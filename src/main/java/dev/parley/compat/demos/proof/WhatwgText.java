@@ -3,11 +3,9 @@ package dev.parley.compat.demos.proof;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 
-/**
- * Decodes and encodes UTF-8 by the WHATWG rules, like browsers: Falcon and Ed25519 proofs sign the
- * result. Java's decoder differs for encoded surrogates (one replacement character instead of
- * three).
- */
+/// Decodes and encodes UTF-8 by the WHATWG rules, like browsers: Falcon and Ed25519 proofs sign the
+/// result. Java's decoder differs for encoded surrogates (one replacement character instead of
+/// three).
 final class WhatwgText {
 
   private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
@@ -49,7 +47,7 @@ final class WhatwgText {
     return true;
   }
 
-  /** Returns the length of the UTF-8 sequence with this lead byte; -1 if it is invalid. */
+  /// Returns the length of the UTF-8 sequence with this lead byte; -1 if it is invalid.
   private static int sequenceLength(byte first) {
     int value = first & 0xff;
     if (value < 0x80) {
@@ -62,7 +60,7 @@ final class WhatwgText {
     return value >= 0xf0 && value <= 0xf4 ? 4 : -1;
   }
 
-  /** Returns the length of a UTF-8 sequence's valid prefix. */
+  /// Returns the length of a UTF-8 sequence's valid prefix.
   private static int validPrefix(byte[] bytes, int start, int length) {
     if (length < 0) {
       return 0;

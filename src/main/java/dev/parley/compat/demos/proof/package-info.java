@@ -1,7 +1,5 @@
-/**
- * The signatures and the message encryption of the Demos messaging clients. Post-quantum algorithms
- * are slow, so don't call them on event loops.
- */
+/// The signatures and the message encryption of the Demos messaging clients. Post-quantum
+/// algorithms are slow, so don't call them on event loops.
 @NullMarked
 package dev.parley.compat.demos.proof;
 

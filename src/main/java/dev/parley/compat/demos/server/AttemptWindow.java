@@ -2,7 +2,7 @@ package dev.parley.compat.demos.server;
 
 import java.time.Duration;
 
-/** A fixed-window rate limiter, whose window starts with the first attempt. */
+/// A fixed-window rate limiter, whose window starts with the first attempt.
 final class AttemptWindow {
 
   private final long lengthNanos;
@@ -13,11 +13,9 @@ final class AttemptWindow {
     this.lengthNanos = length.toNanos();
   }
 
-  /**
-   * Counts an attempt, unless the window already has {@code most}.
-   *
-   * @return 0 if the attempt is allowed, otherwise the nanoseconds until the next one is
-   */
+  /// Counts an attempt, unless the window already has `most`.
+  ///
+  /// @return 0 if the attempt is allowed, otherwise the nanoseconds until the next one is
   long take(int most, long now) {
     if (isOver(now)) {
       beganAt = now;
@@ -30,7 +28,7 @@ final class AttemptWindow {
     return 0;
   }
 
-  /** Whether the window is empty or has expired, so that it can be removed. */
+  /// Whether the window is empty or has expired, so that it can be removed.
   boolean isOver(long now) {
     return attempts == 0 || now - beganAt >= lengthNanos;
   }

@@ -10,16 +10,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Counts sockets, messages and buffered bytes by IP address. */
+/// Counts sockets, messages and buffered bytes by IP address.
 final class ClientsByIp {
 
-  /**
-   * The prefix length in bytes by which IPv6 clients are counted, since one subscriber has at least
-   * a /64.
-   */
+  /// The prefix length in bytes by which IPv6 clients are counted, since one subscriber has at
+  /// least a /64.
   private static final int IPV6_PREFIX = 8;
 
-  /** The counters of an IP address or IPv6 /64. */
+  /// The counters of an IP address or IPv6 /64.
   static final class Visitor {
 
     final TokenBucket bucket;
@@ -47,7 +45,7 @@ final class ClientsByIp {
     this.limits = limits;
   }
 
-  /** Registers a socket of an IP address; returns null if the address is at its limit. */
+  /// Registers a socket of an IP address; returns null if the address is at its limit.
   @Nullable Visitor enter(String ip, long now) {
     Object key = ip.indexOf(':') < 0 ? ip : network(ip);
     Visitor visitor =
@@ -63,7 +61,7 @@ final class ClientsByIp {
     visitor.sockets--;
   }
 
-  /** Removes addresses without sockets whose rate limits have recovered. */
+  /// Removes addresses without sockets whose rate limits have recovered.
   void forget(long now) {
     visitors
         .values()

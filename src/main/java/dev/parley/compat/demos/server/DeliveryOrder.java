@@ -8,11 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * Preserves the message order per recipient across two routes: directly to the socket, or through
- * the offline queue. Queue reads wait until all earlier messages are routed, and direct sends wait
- * while one moves to the queue. Confined to one event loop.
- */
+/// Preserves the message order per recipient across two routes: directly to the socket, or through
+/// the offline queue. Queue reads wait until all earlier messages are routed, and direct sends wait
+/// while one moves to the queue. Confined to one event loop.
 public final class DeliveryOrder {
 
   private final Map<String, Integer> undecided = new HashMap<>();
@@ -20,24 +18,24 @@ public final class DeliveryOrder {
   private final Map<String, List<Runnable>> readers = new HashMap<>();
   private final Map<String, Future<Void>> removals = new HashMap<>();
 
-  /** Marks a message as not yet routed until the future completes. */
+  /// Marks a message as not yet routed until the future completes.
   public <T> Future<T> decide(String to, Future<T> way) {
     add(undecided, to);
     return way.onComplete(_ -> decided(to));
   }
 
-  /** Marks a message as moving to the queue until the future completes. */
+  /// Marks a message as moving to the queue until the future completes.
   public <T> Future<T> move(String to, Future<T> move) {
     add(moving, to);
     return decide(to, move.onComplete(_ -> remove(moving, to)));
   }
 
-  /** Whether direct sends to a recipient must wait. */
+  /// Whether direct sends to a recipient must wait.
   public boolean isMoving(String to) {
     return moving.containsKey(to);
   }
 
-  /** Reads a recipient's queue after all earlier messages have been routed. */
+  /// Reads a recipient's queue after all earlier messages have been routed.
   public <T> Future<T> read(String to, Supplier<Future<T>> reading) {
     if (!undecided.containsKey(to)) {
       return reading.get();
@@ -47,7 +45,7 @@ public final class DeliveryOrder {
     return read.future();
   }
 
-  /** Marks received messages as not yet removed from the queue until the future completes. */
+  /// Marks received messages as not yet removed from the queue until the future completes.
   Future<Void> remove(String to, Future<Void> removal) {
     if (removal.isComplete()) {
       return removal;
@@ -56,7 +54,7 @@ public final class DeliveryOrder {
     return removal.onComplete(_ -> removals.remove(to, removal));
   }
 
-  /** Completes when all messages that a recipient has received are removed from its queue. */
+  /// Completes when all messages that a recipient has received are removed from its queue.
   Future<Void> removal(String to) {
     return removals.getOrDefault(to, Future.succeededFuture());
   }

@@ -9,13 +9,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Confirms that messages have reached a client: by the pong to a ping sent after them, or by
- * explicit acknowledgements if the client opted in at registration.
- */
+/// Confirms that messages have reached a client: by the pong to a ping sent after them, or by
+/// explicit acknowledgements if the client opted in at registration.
 public final class DeliveryReceipts {
 
-  /** The registration field by which a client opts in to explicit acknowledgements. */
+  /// The registration field by which a client opts in to explicit acknowledgements.
   public static final String ACKS = "acks";
 
   private final Socket socket;
@@ -38,7 +36,7 @@ public final class DeliveryReceipts {
         });
   }
 
-  /** Switches to acknowledgements by the client. */
+  /// Switches to acknowledgements by the client.
   public void useClientAcks(boolean acknowledges) {
     acknowledged = acknowledges;
   }
@@ -47,22 +45,20 @@ public final class DeliveryReceipts {
     return acknowledged;
   }
 
-  /** The id with which the client acknowledges a message. */
+  /// The id with which the client acknowledges a message.
   public @Nullable String idOf(long sequence) {
     return acknowledged ? Long.toString(sequence) : null;
   }
 
-  /** Whether the memory budget can buffer one more message until its delivery is confirmed. */
+  /// Whether the memory budget can buffer one more message until its delivery is confirmed.
   public boolean haveRoom(int bytes) {
     return socket.canHoldUnconfirmed(unproven, unproven + bytes);
   }
 
-  /**
-   * Sends a message directly, bypassing the offline queue.
-   *
-   * @return completes when delivery is confirmed, and fails if it cannot be; the caller must retain
-   *     the message until then
-   */
+  /// Sends a message directly, bypassing the offline queue.
+  ///
+  /// @return completes when delivery is confirmed, and fails if it cannot be; the caller must
+  ///   retain the message until then
   public Future<Void> sendDirectly(byte[] letter) {
     addUnconfirmed(letter.length);
     return pushes
@@ -76,9 +72,7 @@ public final class DeliveryReceipts {
     unproven += bytes;
   }
 
-  /**
-   * Sends a ping after all written messages; messages written while one is pending share the next.
-   */
+  /// Sends a ping after all written messages; messages written while one is pending share the next.
   private Future<Void> confirmed() {
     if (ping == null) {
       ping = socket.confirm();
@@ -96,14 +90,12 @@ public final class DeliveryReceipts {
     return nextPing;
   }
 
-  /**
-   * Sends messages, and tracks their delivery.
-   *
-   * @param letters their frames
-   * @param ids their {@link #idOf ids}
-   * @return a future for each, which completes when delivery is confirmed, and fails if it cannot
-   *     be
-   */
+  /// Sends messages, and tracks their delivery.
+  ///
+  /// @param letters their frames
+  /// @param ids their [`ids`][#idOf]
+  /// @return a future for each, which completes when delivery is confirmed, and fails if it cannot
+  ///   be
   public List<Future<Void>> send(List<byte[]> letters, List<String> ids) {
     List<Future<Void>> sent = new ArrayList<>(letters.size());
     letters.forEach(letter -> sent.add(pushes.push(letter)));
@@ -124,7 +116,7 @@ public final class DeliveryReceipts {
     return acknowledged;
   }
 
-  /** Handles a client's acknowledgement of a message. */
+  /// Handles a client's acknowledgement of a message.
   public void acknowledged(Json id) {
     Promise<Void> word = awaited.remove(id.text());
     if (word != null) {

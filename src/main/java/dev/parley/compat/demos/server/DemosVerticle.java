@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a Demos server on one event loop; signatures are verified on worker threads. */
+/// Runs a Demos server on one event loop; signatures are verified on worker threads.
 public abstract class DemosVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(DemosVerticle.class);
@@ -30,11 +30,9 @@ public abstract class DemosVerticle extends VerticleBase {
   private WorkerExecutor workers;
   private @Nullable SocketServer sockets;
 
-  /**
-   * @param name the server's name in metrics and in the log
-   * @param plain the response to a request without a WebSocket upgrade
-   * @param node names the worker threads
-   */
+  /// @param name the server's name in metrics and in the log
+  /// @param plain the response to a request without a WebSocket upgrade
+  /// @param node names the worker threads
   protected DemosVerticle(
       String name, SocketOptions options, PlainAnswer plain, Addresses addresses, String node) {
     this.name = name;
@@ -46,10 +44,10 @@ public abstract class DemosVerticle extends VerticleBase {
 
   protected abstract SocketHandler server(MailClient mail, WorkerExecutor workers);
 
-  /** Registers the server's own metrics, when it listens. */
+  /// Registers the server's own metrics, when it listens.
   protected abstract MeterRegistry measure();
 
-  /** Returns the bound port, which is higher than the requested one if that was in use. */
+  /// Returns the bound port, which is higher than the requested one if that was in use.
   public final int port() {
     return requireNonNull(sockets).port();
   }

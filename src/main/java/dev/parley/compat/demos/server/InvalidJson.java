@@ -1,6 +1,6 @@
 package dev.parley.compat.demos.server;
 
-/** A message isn't JSON, or is nested too deeply. */
+/// A message isn't JSON, or is nested too deeply.
 public final class InvalidJson extends Exception {
 
   private static final long serialVersionUID = 1;

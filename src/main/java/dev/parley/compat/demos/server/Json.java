@@ -21,20 +21,18 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A JSON value inside of a message. It is parsed lazily, and forwarded byte for byte. */
+/// A JSON value inside of a message. It is parsed lazily, and forwarded byte for byte.
 public final class Json {
 
-  /** The placeholder for a missing JSON field. */
+  /// The placeholder for a missing JSON field.
   public static final Json ABSENT = new Json(new byte[0], 0, 0);
 
   private static final int MAX_SHOWN = 256;
 
   static final int MAX_DEPTH = 128;
 
-  /**
-   * Disables Jackson's shared symbol table, which would retain hostile field names. The message
-   * size bounds names and numbers.
-   */
+  /// Disables Jackson's shared symbol table, which would retain hostile field names. The message
+  /// size bounds names and numbers.
   private static final JsonFactory FACTORY =
       new JsonFactoryBuilder()
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
@@ -56,11 +54,9 @@ public final class Json {
     this.to = to;
   }
 
-  /**
-   * Parses a message.
-   *
-   * @param bytes the message; not copied, so it must not change
-   */
+  /// Parses a message.
+  ///
+  /// @param bytes the message; not copied, so it must not change
   public static Json parse(byte[] bytes) throws InvalidJson {
     // Rejects invalid UTF-8, since strings are forwarded to other clients.
     if (!ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes), StandardCharsets.UTF_8)) {
@@ -87,15 +83,13 @@ public final class Json {
     }
   }
 
-  /**
-   * Creates a parser that reads each byte as one character, so that its offsets are byte offsets.
-   */
+  /// Creates a parser that reads each byte as one character, so that its offsets are byte offsets.
   private JsonParser parser() throws IOException {
     return FACTORY.createParser(
         StandardCharsets.ISO_8859_1.decode(ByteBuffer.wrap(bytes, from, length())).array());
   }
 
-  /** Skips the value at the parser's current token, and returns its range. */
+  /// Skips the value at the parser's current token, and returns its range.
   private Json currentValue(JsonParser parser) throws IOException {
     int start = from + (int) parser.currentTokenLocation().getCharOffset();
     if (parser.currentToken().isNumeric()) {
@@ -125,7 +119,7 @@ public final class Json {
     return first() == 'n';
   }
 
-  /** Whether the value is truthy in JavaScript: not absent, null, "", 0 or false. */
+  /// Whether the value is truthy in JavaScript: not absent, null, "", 0 or false.
   public boolean isTruthy() {
     return switch (first()) {
       case 0, 'n', 'f' -> false;
@@ -135,7 +129,7 @@ public final class Json {
     };
   }
 
-  /** Returns the value's encoded length in bytes. */
+  /// Returns the value's encoded length in bytes.
   public int length() {
     return to - from;
   }
@@ -148,13 +142,13 @@ public final class Json {
     return new String(bytes, from, to - from, StandardCharsets.UTF_8);
   }
 
-  /** Returns the value as truncated text, for error messages. */
+  /// Returns the value as truncated text, for error messages.
   public String shown() {
     String whole = isText() ? text() : source();
     return whole.length() <= MAX_SHOWN ? whole : whole.substring(0, MAX_SHOWN);
   }
 
-  /** The value of a string; "" for other types. */
+  /// The value of a string; "" for other types.
   public String text() {
     if (!isText()) {
       return "";
@@ -166,10 +160,8 @@ public final class Json {
     }
   }
 
-  /**
-   * Extracts an object's fields with these ASCII names, with {@link #ABSENT} for missing ones. Of
-   * duplicate names the last wins, as in JavaScript.
-   */
+  /// Extracts an object's fields with these ASCII names, with [#ABSENT] for missing ones. Of
+  /// duplicate names the last wins, as in JavaScript.
   public Members members(String... names) {
     Map<String, Json> found = new HashMap<>();
     for (String name : names) {
@@ -191,7 +183,7 @@ public final class Json {
 
   public record Members(Map<String, Json> byName) {
 
-    /** Returns an extracted field, or {@link Json#ABSENT}. */
+    /// Returns an extracted field, or [Json#ABSENT].
     public Json get(String name) {
       return requireNonNull(byName.get(name), name);
     }
@@ -201,10 +193,8 @@ public final class Json {
     return from == to ? 0 : bytes[from];
   }
 
-  /**
-   * Whether a number is non-zero in JavaScript, which rounds numbers too small for a double to
-   * zero.
-   */
+  /// Whether a number is non-zero in JavaScript, which rounds numbers too small for a double to
+  /// zero.
   private boolean isMoreThanZero() {
     for (int i = from; i < to && bytes[i] != 'e' && bytes[i] != 'E'; i++) {
       if (bytes[i] >= '1' && bytes[i] <= '9') {

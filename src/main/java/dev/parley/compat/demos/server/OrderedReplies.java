@@ -7,17 +7,15 @@ import java.util.Deque;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A reorder buffer that sends a client's replies in request order, although its messages are stored
- * concurrently. Replies to other requests wait for all earlier messages. Confined to one event
- * loop.
- */
+/// A reorder buffer that sends a client's replies in request order, although its messages are
+/// stored concurrently. Replies to other requests wait for all earlier messages. Confined to one
+/// event loop.
 public final class OrderedReplies {
 
   private final Deque<Place> places = new ArrayDeque<>(0);
   private @Nullable Promise<Void> empty;
 
-  /** The slot of one message's reply in the reorder buffer. */
+  /// The slot of one message's reply in the reorder buffer.
   public final class Place {
 
     private Runnable answer = () -> {};
@@ -25,12 +23,12 @@ public final class OrderedReplies {
 
     private Place() {}
 
-    /** Sets the reply, which is sent after all earlier ones. */
+    /// Sets the reply, which is sent after all earlier ones.
     public void answer(Runnable work) {
       answer = work;
     }
 
-    /** Marks the slot as done, and sends the replies that are next in order. */
+    /// Marks the slot as done, and sends the replies that are next in order.
     public void leave() {
       ready = true;
       while (!places.isEmpty() && places.peek().ready) {
@@ -44,7 +42,7 @@ public final class OrderedReplies {
     }
   }
 
-  /** Reserves the slot for the next reply. */
+  /// Reserves the slot for the next reply.
   public Place take() {
     Place place = new Place();
     places.add(place);
@@ -55,7 +53,7 @@ public final class OrderedReplies {
     return places.size();
   }
 
-  /** Runs a task after all earlier replies, and before later ones. */
+  /// Runs a task after all earlier replies, and before later ones.
   public <T> Future<T> behind(Supplier<Future<T>> work) {
     return whenEmpty().compose(_ -> work.get());
   }

@@ -8,10 +8,8 @@ import io.vertx.core.Promise;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/**
- * The numbered pings of one connection. The pong to a ping proves that the client has received
- * everything that was sent before the ping.
- */
+/// The numbered pings of one connection. The pong to a ping proves that the client has received
+/// everything that was sent before the ping.
 final class Pings {
 
   private record Ping(long number, Promise<Void> answered) {}
@@ -20,7 +18,7 @@ final class Pings {
   private long last;
   private long waitingSince;
 
-  /** Adds a ping; the future completes with its pong. */
+  /// Adds a ping; the future completes with its pong.
   Future<Void> add(long now) {
     if (unanswered.isEmpty()) {
       waitingSince = now;
@@ -30,12 +28,12 @@ final class Pings {
     return ping.answered().future();
   }
 
-  /** The frame of the ping that was added last. */
+  /// The frame of the ping that was added last.
   PingWebSocketFrame frame() {
     return new PingWebSocketFrame(Unpooled.copyLong(last));
   }
 
-  /** Completes the ping of a pong, and all earlier ones. Unknown pongs are ignored. */
+  /// Completes the ping of a pong, and all earlier ones. Unknown pongs are ignored.
   void answered(ByteBuf pong, long now) {
     if (pong.readableBytes() != Long.BYTES) {
       return;
@@ -47,17 +45,17 @@ final class Pings {
     }
   }
 
-  /** The time since the oldest unanswered ping in nanoseconds; 0 if there is none. */
+  /// The time since the oldest unanswered ping in nanoseconds; 0 if there is none.
   long missingFor(long now) {
     return unanswered.isEmpty() ? 0 : now - waitingSince;
   }
 
-  /** Restarts the timeout, since the server itself has paused reading and pongs may be waiting. */
+  /// Restarts the timeout, since the server itself has paused reading and pongs may be waiting.
   void notRead(long now) {
     waitingSince = now;
   }
 
-  /** Fails all pings: the client has disconnected. */
+  /// Fails all pings: the client has disconnected.
   void end() {
     for (Ping ping = unanswered.poll(); ping != null; ping = unanswered.poll()) {
       ping.answered().fail("the client is gone");

@@ -7,22 +7,18 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Delays unsolicited frames until a client can handle them. The original Demos client treats any
- * next frame as the response to its request, and on Node.js it drops frames that arrive before the
- * program has resumed after a response. So these frames wait while a request is open, and then
- * until the client has the response and its event loop has turned once more. Confined to one event
- * loop.
- */
+/// Delays unsolicited frames until a client can handle them. The original Demos client treats any
+/// next frame as the response to its request, and on Node.js it drops frames that arrive before the
+/// program has resumed after a response. So these frames wait while a request is open, and then
+/// until the client has the response and its event loop has turned once more. Confined to one event
+/// loop.
 public final class PushQueue {
 
-  /** A grace period for clients that need several event loop turns after a response. */
+  /// A grace period for clients that need several event loop turns after a response.
   private static final long PAUSE_MS = 20;
 
-  /**
-   * The maximum delay of an unsolicited frame, for clients that never stop sending requests or
-   * never respond to pings.
-   */
+  /// The maximum delay of an unsolicited frame, for clients that never stop sending requests or
+  /// never respond to pings.
   private static final long LONGEST_MS = 5_000;
 
   private record Held(byte[] frame, Promise<Void> sent) {}
@@ -44,12 +40,10 @@ public final class PushQueue {
     this.socket = socket;
   }
 
-  /**
-   * Sends an unsolicited frame once the client can handle it.
-   *
-   * @return completes when the frame is written, so that a ping sent then is flushed together with
-   *     it
-   */
+  /// Sends an unsolicited frame once the client can handle it.
+  ///
+  /// @return completes when the frame is written, so that a ping sent then is flushed together with
+  ///   it
   public Future<Void> push(byte[] frame) {
     return isClientReady() ? send(frame) : hold(frame);
   }
@@ -67,17 +61,15 @@ public final class PushQueue {
             && System.nanoTime() - answeredAt > TimeUnit.MILLISECONDS.toNanos(LONGEST_MS);
   }
 
-  /**
-   * Delays a reply that the client does not wait for, since it may already have sent its next
-   * request.
-   */
+  /// Delays a reply that the client does not wait for, since it may already have sent its next
+  /// request.
   public Future<Void> answerLater(byte[] frame) {
     calm = false;
     answeredAt = System.nanoTime();
     return hold(frame);
   }
 
-  /** Holds unsolicited frames until shortly after a request's response. */
+  /// Holds unsolicited frames until shortly after a request's response.
   public <T> Future<T> during(Future<T> answered) {
     open++;
     requests++;
@@ -114,10 +106,8 @@ public final class PushQueue {
     }
   }
 
-  /**
-   * Waits for two pongs. The first proves that the client has the response; the second that its
-   * event loop has turned since, so its next request would have arrived.
-   */
+  /// Waits for two pongs. The first proves that the client has the response; the second that its
+  /// event loop has turned since, so its next request would have arrived.
   private void awaitClientReady() {
     if (awaiting || open > 0 || held.isEmpty()) {
       return;

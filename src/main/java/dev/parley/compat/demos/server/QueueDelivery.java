@@ -13,16 +13,14 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Delivers a connected recipient's offline queue in order, at least once. A message is dequeued
- * only when its delivery is confirmed. Otherwise it is resent on the next connection, but never
- * twice on the same one. Confined to one event loop.
- */
+/// Delivers a connected recipient's offline queue in order, at least once. A message is dequeued
+/// only when its delivery is confirmed. Otherwise it is resent on the next connection, but never
+/// twice on the same one. Confined to one event loop.
 public final class QueueDelivery {
 
   private static final Logger LOG = LoggerFactory.getLogger(QueueDelivery.class);
 
-  /** The maximum number of sent but unconfirmed messages. */
+  /// The maximum number of sent but unconfirmed messages.
   private static final int MOST_UNPROVEN = 100;
 
   private static final int MOST_UNPROVEN_BYTES = 128 * 1024;
@@ -31,15 +29,13 @@ public final class QueueDelivery {
 
   public interface Recipient {
 
-    /** Whether the recipient is still connected. */
+    /// Whether the recipient is still connected.
     boolean isConnected();
 
-    /**
-     * Sends queued messages.
-     *
-     * @return a future for each, which completes when delivery is confirmed, and fails if it cannot
-     *     be
-     */
+    /// Sends queued messages.
+    ///
+    /// @return a future for each, which completes when delivery is confirmed, and fails if it
+    ///   cannot be
     List<Future<Void>> send(List<WaitingLetter> letters);
   }
 
@@ -50,7 +46,7 @@ public final class QueueDelivery {
   private final String name;
   private final Recipient recipient;
 
-  /** Messages sent on this connection that may still be in the queue. */
+  /// Messages sent on this connection that may still be in the queue.
   private final Set<Long> sent = new HashSet<>();
 
   private final List<Long> removed = new ArrayList<>();
@@ -63,10 +59,8 @@ public final class QueueDelivery {
   private boolean reading;
   private boolean more = true;
 
-  /**
-   * @param realm the namespace of the recipient's name
-   * @param name of the recipient in the realm
-   */
+  /// @param realm the namespace of the recipient's name
+  /// @param name of the recipient in the realm
   public QueueDelivery(
       Vertx vertx,
       MailClient mail,
@@ -82,37 +76,33 @@ public final class QueueDelivery {
     this.recipient = recipient;
   }
 
-  /**
-   * Sends the waiting messages.
-   *
-   * @return completes after the first read of the queue
-   */
+  /// Sends the waiting messages.
+  ///
+  /// @return completes after the first read of the queue
   public Future<Void> start() {
     read();
     return firstRead.future();
   }
 
-  /** Called when a message was added to the recipient's queue. */
+  /// Called when a message was added to the recipient's queue.
   public void onNewMessage(long sequence) {
     sentTo = Math.min(sentTo, sequence - 1);
     more = true;
     read();
   }
 
-  /** Whether new messages must go through the queue to keep the order. */
+  /// Whether new messages must go through the queue to keep the order.
   public boolean isBehind() {
     return more || reading || order.isMoving(name);
   }
 
-  /** Counts a message that is queued although its recipient is connected. */
+  /// Counts a message that is queued although its recipient is connected.
   public void addLate() {
     late++;
   }
 
-  /**
-   * Returns how many messages were queued for the connected recipient since its queue was last
-   * empty.
-   */
+  /// Returns how many messages were queued for the connected recipient since its queue was last
+  /// empty.
   public int late() {
     return late;
   }

@@ -22,17 +22,15 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A client's WebSocket. Its messages are handled sequentially, and a slow reader is disconnected.
- * Confined to its server's event loop.
- */
+/// A client's WebSocket. Its messages are handled sequentially, and a slow reader is disconnected.
+/// Confined to its server's event loop.
 public final class Socket {
 
   private static final Logger LOG = LoggerFactory.getLogger(Socket.class);
 
   private static final int NORMAL = 1000;
 
-  /** The memory charged for a WebSocket control frame. */
+  /// The memory charged for a WebSocket control frame.
   private static final int CONTROL_BYTES = 256;
 
   private static final int REGISTRATIONS = 5;
@@ -40,10 +38,10 @@ public final class Socket {
 
   private static final long NOTHING = Long.MIN_VALUE;
 
-  /** The queued inbound bytes above which reading pauses, as backpressure. */
+  /// The queued inbound bytes above which reading pauses, as backpressure.
   private static final int MUCH_WAITING = 256 * 1024;
 
-  /** The number of queued inbound messages at which reading pauses. */
+  /// The number of queued inbound messages at which reading pauses.
   private static final int MAX_WAITING = 256;
 
   private final SocketServer server;
@@ -55,7 +53,7 @@ public final class Socket {
   private final Pings pings = new Pings();
   private final AttemptWindow registrations = new AttemptWindow(Duration.ofSeconds(10));
 
-  /** The channel context for writing and closing, below the handlers of Vert.x. */
+  /// The channel context for writing and closing, below the handlers of Vert.x.
   @LateInit private ChannelHandlerContext place;
 
   private int halfArrived;
@@ -83,7 +81,7 @@ public final class Socket {
     this.bucket = messageBucket(server.limits().socketRate(), lastReceivedAt);
   }
 
-  /** Creates a message rate limiter with a burst of two seconds. */
+  /// Creates a message rate limiter with a burst of two seconds.
   static TokenBucket messageBucket(int perSecond, long nanoTime) {
     return new TokenBucket(perSecond, 2 * perSecond, TimeUnit.NANOSECONDS.toMillis(nanoTime));
   }
@@ -92,17 +90,15 @@ public final class Socket {
     return !closing && !gone && channel.isActive();
   }
 
-  /**
-   * Sends a text. A client that reads too slowly is disconnected.
-   *
-   * @return false if the client is gone
-   */
+  /// Sends a text. A client that reads too slowly is disconnected.
+  ///
+  /// @return false if the client is gone
   public boolean send(byte[] text) {
     server.counters().sent.increment();
     return write(new TextWebSocketFrame(Unpooled.wrappedBuffer(text)), text.length);
   }
 
-  /** Sends a ping; the pong proves that the client has received everything before it. */
+  /// Sends a ping; the pong proves that the client has received everything before it.
   public Future<Void> confirm() {
     if (!isOpen()) {
       return Future.failedFuture("the client is gone");
@@ -112,10 +108,8 @@ public final class Socket {
     return answered;
   }
 
-  /**
-   * Reserves memory for queued frames; disconnects the client and returns false if that is too
-   * much.
-   */
+  /// Reserves memory for queued frames; disconnects the client and returns false if that is too
+  /// much.
   boolean reserve(int bytes) {
     if (!isOpen() || !mayWait(bytes)) {
       return false;
@@ -124,7 +118,7 @@ public final class Socket {
     return true;
   }
 
-  /** Whether there is memory to keep unconfirmed messages. */
+  /// Whether there is memory to keep unconfirmed messages.
   boolean canHoldUnconfirmed(long before, long after) {
     return server.unconfirmedBudget().allows(after, before);
   }
@@ -137,7 +131,7 @@ public final class Socket {
     unsent(-bytes);
   }
 
-  /** Charges an expensive request as several messages in the rate limit. */
+  /// Charges an expensive request as several messages in the rate limit.
   public void charge(int messages) {
     long now = TimeUnit.NANOSECONDS.toMillis(server.now());
     long pause =
@@ -149,13 +143,11 @@ public final class Socket {
     }
   }
 
-  /**
-   * Applies the registration rate limits: five per connection in ten seconds, and one per IP
-   * address.
-   *
-   * @param perMinute the limit per IP address and minute; 0 for none
-   * @return 0 if the registration is allowed, otherwise the milliseconds to wait
-   */
+  /// Applies the registration rate limits: five per connection in ten seconds, and one per IP
+  /// address.
+  ///
+  /// @param perMinute the limit per IP address and minute; 0 for none
+  /// @return 0 if the registration is allowed, otherwise the milliseconds to wait
   public long registrationDelay(int perMinute) {
     long now = server.now();
     long delay = registrations.take(REGISTRATIONS, now);
@@ -165,7 +157,7 @@ public final class Socket {
     return TimeUnit.NANOSECONDS.toMillis(delay + NANOS_BELOW_A_MILLISECOND);
   }
 
-  /** Handles all received messages, then closes. */
+  /// Handles all received messages, then closes.
   public void finish(int code) {
     if (!finishing) {
       finishing = true;
@@ -190,10 +182,8 @@ public final class Socket {
     server.context().dispatch(work);
   }
 
-  /**
-   * Charges received bytes to the memory budget. If that is exceeded, disconnects and returns
-   * false.
-   */
+  /// Charges received bytes to the memory budget. If that is exceeded, disconnects and returns
+  /// false.
   boolean mayHold(int bytes) {
     if (gone || closing) {
       return false;
@@ -206,7 +196,7 @@ public final class Socket {
     return false;
   }
 
-  /** Releases a completed frame's bytes from the count of partially received data. */
+  /// Releases a completed frame's bytes from the count of partially received data.
   void frameArrived(int bytes) {
     // Clamps at zero, since bytes that arrived with the upgrade request weren't counted.
     halfArrived = Math.max(0, halfArrived - bytes);
@@ -220,7 +210,7 @@ public final class Socket {
     pings.answered(payload, server.now());
   }
 
-  /** Sets the size of an incomplete fragmented message. */
+  /// Sets the size of an incomplete fragmented message.
   void gathered(int bytes) {
     gathered = bytes;
     hold();
@@ -262,7 +252,7 @@ public final class Socket {
     place.close();
   }
 
-  /** Handles the end of the connection. Messages already received are still processed. */
+  /// Handles the end of the connection. Messages already received are still processed.
   void gone() {
     if (!gone) {
       gone = true;
@@ -276,7 +266,7 @@ public final class Socket {
     }
   }
 
-  /** Pings idle clients and disconnects dead ones. */
+  /// Pings idle clients and disconnects dead ones.
   void checkTimeouts(long now) {
     SocketLimits limits = server.limits();
     if (finishing) {
@@ -312,7 +302,7 @@ public final class Socket {
     return true;
   }
 
-  /** Flushes once per loop turn, so several frames need one system call. */
+  /// Flushes once per loop turn, so several frames need one system call.
   private void flush() {
     if (!flushing) {
       flushing = true;

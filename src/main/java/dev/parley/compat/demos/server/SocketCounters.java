@@ -10,10 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counters of one server's sockets. Other threads may read them. */
+/// Counters of one server's sockets. Other threads may read them.
 public final class SocketCounters {
 
-  /** Why a socket was refused or disconnected. */
+  /// Why a socket was refused or disconnected.
   enum Reason {
     FULL,
     TOO_MANY_FROM_IP,
@@ -57,11 +57,9 @@ public final class SocketCounters {
     unsent = unsentBytes;
   }
 
-  /**
-   * Registers the socket counters as metrics.
-   *
-   * @param server the label that distinguishes the servers
-   */
+  /// Registers the socket counters as metrics.
+  ///
+  /// @param server the label that distinguishes the servers
   public void bindTo(MeterRegistry meters, String server) {
     Gauge.builder("parley.demos.sockets", open, LongAdder::sum)
         .description("WebSockets that are open")

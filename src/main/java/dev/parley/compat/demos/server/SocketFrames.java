@@ -18,10 +18,8 @@ import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads WebSocket frames in the Netty pipeline, before Vert.x. Vert.x would queue pongs and
- * messages for slow clients without a limit, and doesn't tell how much of a frame has arrived.
- */
+/// Reads WebSocket frames in the Netty pipeline, before Vert.x. Vert.x would queue pongs and
+/// messages for slow clients without a limit, and doesn't tell how much of a frame has arrived.
 final class SocketFrames extends ChannelInboundHandlerAdapter {
 
   private static final int SHORT = 125;
@@ -116,15 +114,13 @@ final class SocketFrames extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /**
-   * The length of a masked frame; the decoder refuses lengths that aren't in their shortest form.
-   */
+  /// The length of a masked frame; the decoder refuses lengths that aren't in their shortest form.
   private static int wireLength(int payload) {
     int length = payload <= SHORT ? 0 : payload <= MEDIUM ? 2 : 8;
     return 2 + length + 4 + payload;
   }
 
-  /** Counts received bytes, before the frame decoder. */
+  /// Counts received bytes, before the frame decoder.
   private static final class ArrivingBytes extends ChannelInboundHandlerAdapter {
 
     private final Socket socket;

@@ -1,14 +1,12 @@
 package dev.parley.compat.demos.server;
 
-/**
- * Options of a WebSocket server.
- *
- * @param host the interface
- * @param port the first port to try; if it is taken, the next free one is used. 0 takes any
- * @param trustForwardedFor whether the last entry of X-Forwarded-For is the client's address; only
- *     behind a proxy that appends it
- * @param limits limits for clients
- */
+/// Options of a WebSocket server.
+///
+/// @param host the interface
+/// @param port the first port to try; if it is taken, the next free one is used. 0 takes any
+/// @param trustForwardedFor whether the last entry of X-Forwarded-For is the client's address; only
+///   behind a proxy that appends it
+/// @param limits limits for clients
 public record SocketOptions(String host, int port, boolean trustForwardedFor, SocketLimits limits) {
 
   public SocketOptions {

@@ -32,13 +32,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A WebSocket server for any path of one port, on the event loop of its verticle. It limits the
- * number of sockets and the memory of their buffers, in total and for each IP address.
- */
+/// A WebSocket server for any path of one port, on the event loop of its verticle. It limits the
+/// number of sockets and the memory of their buffers, in total and for each IP address.
 public final class SocketServer {
 
-  /** The response to a request without a WebSocket upgrade. */
+  /// The response to a request without a WebSocket upgrade.
   public record PlainAnswer(int status, String text) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(SocketServer.class);
@@ -50,7 +48,7 @@ public final class SocketServer {
   private static final int HEADER_BYTES = 8 * 1024;
   private static final int BACKLOG = 4_096;
 
-  /** The highest port to try. Like the original Demos server, the search skips 65535. */
+  /// The highest port to try. Like the original Demos server, the search skips 65535.
   private static final int LAST_PORT = 65_534;
 
   private static final int GOING_AWAY = 1001;
@@ -93,7 +91,7 @@ public final class SocketServer {
     this.byIp = new ClientsByIp(options.limits());
   }
 
-  /** Listens on the first free port, starting at the configured one. Call it from a verticle. */
+  /// Listens on the first free port, starting at the configured one. Call it from a verticle.
   public static Future<SocketServer> listen(
       Vertx vertx,
       SocketOptions options,
@@ -103,12 +101,12 @@ public final class SocketServer {
     return new SocketServer(vertx, options, plain, handler, counters).listen();
   }
 
-  /** Returns the bound port, which is higher than the requested one if that was in use. */
+  /// Returns the bound port, which is higher than the requested one if that was in use.
   public int port() {
     return server.actualPort();
   }
 
-  /** Handles the messages that have been received, closes all sockets and stops. */
+  /// Handles the messages that have been received, closes all sockets and stops.
   public Future<Void> close() {
     stopping = true;
     vertx.cancelTimer(looking);
@@ -164,22 +162,20 @@ public final class SocketServer {
     }
   }
 
-  /** Releases a closed connection's slot in the per-IP limit. */
+  /// Releases a closed connection's slot in the per-IP limit.
   void left(Visitor visitor) {
     byIp.leave(visitor);
     counters.open.decrement();
   }
 
-  /** Unregisters a closed socket once all its messages are handled. */
+  /// Unregisters a closed socket once all its messages are handled.
   void ended(Socket socket) {
     sockets.remove(socket);
     handler.closed(socket);
   }
 
-  /**
-   * Returns one IP address's share of the inbound buffer budget: a quarter, but at least one
-   * message.
-   */
+  /// Returns one IP address's share of the inbound buffer budget: a quarter, but at least one
+  /// message.
   private long shareOfVisitor() {
     return Math.max(options.limits().arrivingBytes() / 4, options.limits().messageBytes());
   }
@@ -193,7 +189,7 @@ public final class SocketServer {
         });
   }
 
-  /** Binds the first free port, beginning with the given one. */
+  /// Binds the first free port, beginning with the given one.
   private Future<HttpServer> listenFrom(int number) {
     if (number > LAST_PORT) {
       return Future.failedFuture(new IOException("no port is free"));
@@ -308,7 +304,7 @@ public final class SocketServer {
     counters.holding(arriving.used(), unsent.used());
   }
 
-  /** Returns the interval of timeout checks, derived from the shortest timeout. */
+  /// Returns the interval of timeout checks, derived from the shortest timeout.
   private long checkIntervalMillis() {
     SocketLimits limits = options.limits();
     long shortest =

@@ -1,4 +1,4 @@
-/** Event-bus messages that request a sibling's acknowledgement of a replicated write. */
+/// Event-bus messages that request a sibling's acknowledgement of a replicated write.
 @NullMarked
 package dev.parley.node.bus.confirm;
 

@@ -13,12 +13,10 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Client of the store's event feed, for many streams. Confined to one Vert.x context. */
+/// Client of the store's event feed, for many streams. Confined to one Vert.x context.
 public final class EventsClient {
 
-  /**
-   * The size of a page of missed events, small enough for a few socket writes and little memory.
-   */
+  /// The size of a page of missed events, small enough for a few socket writes and little memory.
   private static final int PAGE_BYTES = 64 * 1024;
 
   private final Vertx vertx;
@@ -35,11 +33,9 @@ public final class EventsClient {
     this.listener = feed + "." + UUID.randomUUID();
   }
 
-  /**
-   * Starts listening. Call it before opening the first stream.
-   *
-   * @param events receives live events, and a callback to run when they are written
-   */
+  /// Starts listening. Call it before opening the first stream.
+  ///
+  /// @param events receives live events, and a callback to run when they are written
   public Future<Void> listen(BiConsumer<LiveEvents, Runnable> events) {
     consumer =
         vertx
@@ -49,22 +45,22 @@ public final class EventsClient {
     return consumer.completion();
   }
 
-  /** Unregisters the consumer of live events, for a caller whose verticle stays deployed. */
+  /// Unregisters the consumer of live events, for a caller whose verticle stays deployed.
   public void stopListening() {
     consumer.unregister();
   }
 
-  /** See {@link EventQuery.Read}. */
+  /// See [EventQuery.Read].
   public Future<EventPage> read(long stream, Address user, @Nullable String after, int maxMissed) {
     return ask(new EventQuery.Read(listener, stream, user, after, maxMissed, PAGE_BYTES));
   }
 
-  /** See {@link EventQuery.Close}. */
+  /// See [EventQuery.Close].
   public void close(long stream) {
     vertx.eventBus().send(feed, new EventQuery.Close(listener, stream));
   }
 
-  /** See {@link EventQuery.Check}. */
+  /// See [EventQuery.Check].
   public Future<EventQuery.Checked> check() {
     return ask(new EventQuery.Check(listener));
   }

@@ -10,10 +10,10 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 
-/** Passes fresh and verified signals on to streams and peers. Confined to one Vert.x context. */
+/// Passes fresh and verified signals on to streams and peers. Confined to one Vert.x context.
 public final class SignalClient {
 
-  /** The signals that may wait for the store. Further ones fail with {@link Refusal#OVERLOADED}. */
+  /// The signals that may wait for the store. Further ones fail with [Refusal#OVERLOADED].
   private static final int MAX_IN_FLIGHT = 64;
 
   private final EventBus bus;
@@ -27,7 +27,7 @@ public final class SignalClient {
     this.addresses = addresses;
   }
 
-  /** Relays a peer's typing signal to local event streams; see {@link EventQuery.Relay}. */
+  /// Relays a peer's typing signal to local event streams; see [EventQuery.Relay].
   public Future<Boolean> toStreams(Signal signal) {
     if (inFlight >= MAX_IN_FLIGHT) {
       return Future.failedFuture(Refusal.OVERLOADED.toException("the signal queue is full"));
@@ -38,9 +38,7 @@ public final class SignalClient {
         .onComplete(_ -> inFlight--);
   }
 
-  /**
-   * Relays a client's typing signal to local event streams and, if it is accepted, to the peers.
-   */
+  /// Relays a client's typing signal to local event streams and, if it is accepted, to the peers.
   public Future<Boolean> toStreamsAndPeers(Signal signal) {
     return toStreams(signal)
         .onSuccess(passed -> {

@@ -1,4 +1,4 @@
-/** Event-bus messages and clients for live events and typing signals. */
+/// Event-bus messages and clients for live events and typing signals.
 @NullMarked
 package dev.parley.node.bus.events;
 

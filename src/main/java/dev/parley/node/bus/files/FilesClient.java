@@ -15,22 +15,18 @@ import io.vertx.core.eventbus.MessageConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Client for the bytes of files. For use on one context only. The caller has asked the store
- * whether the file is live, and who may use it.
- *
- * <p>Any request may fail with {@link Refusal#OVERLOADED} or {@link Refusal#UNAVAILABLE}. A write
- * may also fail with:
- *
- * <ul>
- *   <li>{@link Refusal#WRONG_PIECE}: the bytes, their length or the index do not fit the file
- *   <li>{@link Refusal#WRONG_SIZE}: the file's own list or pieces do not fit the size in its
- *       record. That is the fault of its author, not of the sender
- *   <li>{@link Refusal#LIST_MISSING}: a piece came before the list
- *   <li>{@link Refusal#NO_FILE}: the file is no longer live
- *   <li>{@link Refusal#DISK_LOW}: there is too little free space
- * </ul>
- */
+/// Client for the bytes of files. For use on one context only. The caller has asked the store
+/// whether the file is live, and who may use it.
+///
+/// Any request may fail with [Refusal#OVERLOADED] or [Refusal#UNAVAILABLE]. A write may also fail
+/// with:
+///
+/// - [Refusal#WRONG_PIECE][]: the bytes, their length or the index do not fit the file
+/// - [Refusal#WRONG_SIZE][]: the file's own list or pieces do not fit the size in its record. That
+///   is the fault of its author, not of the sender
+/// - [Refusal#LIST_MISSING][]: a piece came before the list
+/// - [Refusal#NO_FILE][]: the file is no longer live
+/// - [Refusal#DISK_LOW][]: there is too little free space
 public final class FilesClient {
 
   private final EventBus bus;
@@ -39,10 +35,7 @@ public final class FilesClient {
   private final int maxInFlight;
   private int inFlight;
 
-  /**
-   * @param maxInFlight how many requests may wait; above it, they fail with {@link
-   *     Refusal#OVERLOADED}
-   */
+  /// @param maxInFlight how many requests may wait; above it, they fail with [Refusal#OVERLOADED]
   public FilesClient(Vertx vertx, Addresses addresses, int maxInFlight) {
     this.bus = vertx.eventBus();
     this.timeout = StoreTimeout.of(vertx);
@@ -54,27 +47,25 @@ public final class FilesClient {
     return ask(new FileRequest.State(file));
   }
 
-  /** Reads a piece of a file from the local disk. */
+  /// Reads a piece of a file from the local disk.
   public Future<@Nullable Bytes> piece(LiveFile file, int index) {
     return this.<FileBytes>ask(new FileRequest.Read(file, index)).map(FileBytes::bytes);
   }
 
-  /** Checks the list and stores it. The result is false if the node had it already. */
+  /// Checks the list and stores it. The result is false if the node had it already.
   public Future<Boolean> putList(LiveFile file, Bytes list) {
     return ask(new FileRequest.Write(file, FileRequest.LIST, list, null));
   }
 
-  /** Checks a piece and stores it. The result is false if the node had it already. */
+  /// Checks a piece and stores it. The result is false if the node had it already.
   public Future<Boolean> putPiece(LiveFile file, int index, Bytes piece) {
     return ask(new FileRequest.Write(file, index, piece, null));
   }
 
-  /**
-   * Verifies and stores a piece or a piece list that a client has uploaded. A list is rejected if
-   * the whole file does not fit on the disk.
-   *
-   * @param hash computed by the caller from these bytes
-   */
+  /// Verifies and stores a piece or a piece list that a client has uploaded. A list is rejected if
+  /// the whole file does not fit on the disk.
+  ///
+  /// @param hash computed by the caller from these bytes
   public Future<Boolean> upload(LiveFile file, int index, Bytes bytes, Hash hash) {
     return ask(new FileRequest.Write(file, index, bytes, hash));
   }
@@ -83,15 +74,13 @@ public final class FilesClient {
     return ask(new FileRequest.Stats());
   }
 
-  /**
-   * Reads a piece or the list. If the node is missing it, it asks its peers and waits a few
-   * seconds.
-   */
+  /// Reads a piece or the list. If the node is missing it, it asks its peers and waits a few
+  /// seconds.
   public Future<@Nullable Bytes> await(LiveFile file, int index) {
     return this.<FileBytes>ask(new FileRequest.Await(file, index)).map(FileBytes::bytes);
   }
 
-  /** Subscribes to the requests for priority downloads. */
+  /// Subscribes to the requests for priority downloads.
   public MessageConsumer<FileWanted> onWanted(Consumer<FileWanted> listener) {
     return bus.consumer(addresses.filesWanted(), message -> listener.accept(message.body()));
   }

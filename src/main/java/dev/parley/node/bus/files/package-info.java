@@ -1,4 +1,4 @@
-/** Event-bus messages and the client for reading and writing the content of attachments. */
+/// Event-bus messages and the client for reading and writing the content of attachments.
 @NullMarked
 package dev.parley.node.bus.files;
 

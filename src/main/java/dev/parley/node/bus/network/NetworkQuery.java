@@ -1,4 +1,4 @@
 package dev.parley.node.bus.network;
 
-/** Asks for the {@link NetworkState}. */
+/// Asks for the [NetworkState].
 public record NetworkQuery() {}

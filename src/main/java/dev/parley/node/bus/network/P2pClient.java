@@ -18,21 +18,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Client of the peer-to-peer verticles on the event bus. Confined to one Vert.x context.
- *
- * <p>The state is cached for a second, so that many clients add no load to the gossip event loop.
- */
+/// Client of the peer-to-peer verticles on the event bus. Confined to one Vert.x context.
+///
+/// The state is cached for a second, so that many clients add no load to the gossip event loop.
 public final class P2pClient {
 
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Both timeouts together are shorter than the two seconds that a read may wait for a record. */
+  /// Both timeouts together are shorter than the two seconds that a read may wait for a record.
   private static final long STATE_TIMEOUT_MS = 400;
 
   private static final long FETCH_TIMEOUT_MS = 1_500;
 
-  /** The limit of concurrent queries to the mesh; further ones end at once without a record. */
+  /// The limit of concurrent queries to the mesh; further ones end at once without a record.
   private static final int MAX_FETCHES = 8;
 
   private final Vertx vertx;
@@ -49,10 +47,8 @@ public final class P2pClient {
     this.nanoTime = nanoTime;
   }
 
-  /**
-   * The state of the network, at most a second old. It may be older while the verticle is busy, and
-   * is {@link NetworkState#ALONE} if there is no such verticle. Never fails.
-   */
+  /// The state of the network, at most a second old. It may be older while the verticle is busy,
+  /// and is [NetworkState#ALONE] if there is no such verticle. Never fails.
   public Future<NetworkState> state() {
     if (asking != null) {
       return asking;
@@ -66,10 +62,8 @@ public final class P2pClient {
     return asking.onSuccess(this::remember);
   }
 
-  /**
-   * The state of the network without the cache; {@link NetworkState#ALONE} if there is no such
-   * verticle. Fails if the verticle does not respond in time.
-   */
+  /// The state of the network without the cache; [NetworkState#ALONE] if there is no such verticle.
+  /// Fails if the verticle does not respond in time.
   public Future<NetworkState> currentState(long timeoutMs) {
     return this.<NetworkState>ask(addresses.network(), new NetworkQuery(), timeoutMs)
         .recover(failure ->
@@ -85,26 +79,22 @@ public final class P2pClient {
     knownAt = nanoTime.getAsLong();
   }
 
-  /**
-   * Asks the mesh for a record that this node does not have. Does nothing unless the node is
-   * catching up, because a node in sync has all records.
-   *
-   * @return whether the record arrived and can be read now; never fails
-   */
+  /// Asks the mesh for a record that this node does not have. Does nothing unless the node is
+  /// catching up, because a node in sync has all records.
+  ///
+  /// @return whether the record arrived and can be read now; never fails
   public Future<Boolean> fetch(Domain domain, Hash key) {
     return fetch(domain, List.of(key));
   }
 
-  /** Fetches several records from peers in one query, and returns whether any arrived. */
+  /// Fetches several records from peers in one query, and returns whether any arrived.
   public Future<Boolean> fetch(Domain domain, List<Hash> keys) {
     return state()
         .compose(
             state -> state.catchingUp() ? askPeers(domain, keys) : Future.succeededFuture(false));
   }
 
-  /**
-   * Fetches records that are known to exist from the peers, even if the node is not catching up.
-   */
+  /// Fetches records that are known to exist from the peers, even if the node is not catching up.
   public Future<Boolean> askPeers(Domain domain, List<Hash> keys) {
     Future<Boolean> running = fetches.get(keys);
     if (running != null) {

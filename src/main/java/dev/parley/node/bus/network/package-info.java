@@ -1,4 +1,4 @@
-/** Event-bus messages and the client for querying and controlling peers. */
+/// Event-bus messages and the client for querying and controlling peers.
 @NullMarked
 package dev.parley.node.bus.network;
 

@@ -25,16 +25,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.IntConsumer;
 
-/**
- * The endpoint {@code POST /compare}, by which a device finds which pages of its message history
- * differ from the node's.
- */
+/// The endpoint `POST /compare`, by which a device finds which pages of its message history differ
+/// from the node's.
 public final class CompareApi {
 
   private static final int MAX_CHATS = 256;
   private static final int MESSAGES_PER_PART = 100;
 
-  /** The scanned rows that cost one rate-limit token. */
+  /// The scanned rows that cost one rate-limit token.
   private static final int ROWS_PER_TOKEN = 250;
 
   private final UserRateLimits rateLimits;

@@ -21,14 +21,12 @@ import dev.parley.protocol.records.Signed;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The endpoints that announce a file in a chat, or withdraw it. */
+/// The endpoints that announce a file in a chat, or withdraw it.
 public final class FileRecordsApi {
   record Body(Hash fileId, long size) {}
 
-  /**
-   * The window in which another record for the same file is a free retry. A later one is charged,
-   * since it extends the file's retention.
-   */
+  /// The window in which another record for the same file is a free retry. A later one is charged,
+  /// since it extends the file's retention.
   private static final long RETRY_MS = Hlc.DAY_MS / 4;
 
   private final ReaderClient reader;

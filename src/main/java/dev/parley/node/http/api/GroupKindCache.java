@@ -19,13 +19,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Caches whether a chat is a group, a channel or a roster. Users sign the kind but do not send it,
- * and it never changes.
- *
- * <p>Signatures are verified before the kind is looked up. Otherwise the responses would reveal to
- * everybody which groups exist.
- */
+/// Caches whether a chat is a group, a channel or a roster. Users sign the kind but do not send it,
+/// and it never changes.
+///
+/// Signatures are verified before the kind is looked up. Otherwise the responses would reveal to
+/// everybody which groups exist.
 public final class GroupKindCache {
 
   static final List<ChatKind> WITH_MESSAGES = List.of(ChatKind.GROUP, ChatKind.CHANNEL);
@@ -40,14 +38,12 @@ public final class GroupKindCache {
     this.reader = reader;
   }
 
-  /**
-   * Returns a record for each kind of chat that the caller may have signed. Non-members get the
-   * same error whether or not the group exists, and whichever kind they signed.
-   *
-   * @param possible the kinds of chat that can have this record
-   * @param recordFor creates the record for a kind
-   * @param handler gets the signed record if its kind is the chat's
-   */
+  /// Returns a record for each kind of chat that the caller may have signed. Non-members get the
+  /// same error whether or not the group exists, and whichever kind they signed.
+  ///
+  /// @param possible the kinds of chat that can have this record
+  /// @param recordFor creates the record for a kind
+  /// @param handler gets the signed record if its kind is the chat's
   <T extends SignedRecord> Stream<Candidate> candidates(
       Hash chat,
       List<ChatKind> possible,
@@ -77,7 +73,7 @@ public final class GroupKindCache {
         });
   }
 
-  /** Runs the next step if the chat is a group or a channel, and rejects the request otherwise. */
+  /// Runs the next step if the chat is a group or a channel, and rejects the request otherwise.
   void requireMessages(AuthenticatedCall call, Hash chat, Runnable next) {
     with(
         call,
@@ -100,10 +96,8 @@ public final class GroupKindCache {
     return kinds;
   }
 
-  /**
-   * Looks up a chat's kind for the next step. An unknown group gets the same error as a non-member,
-   * which hides whether it exists.
-   */
+  /// Looks up a chat's kind for the next step. An unknown group gets the same error as a
+  /// non-member, which hides whether it exists.
   private void with(AuthenticatedCall call, Hash chat, Consumer<ChatKind> next) {
     ChatKind kind = known.getIfPresent(chat);
     if (kind != null) {
@@ -123,7 +117,7 @@ public final class GroupKindCache {
         });
   }
 
-  /** Rejects a record for the kind of its chat. Only members learn that reason. */
+  /// Rejects a record for the kind of its chat. Only members learn that reason.
   private void refuse(AuthenticatedCall call, Hash chat, HttpError forMembers) {
     call.then(
         reader.ask(new Query.Members(call.user(), chat, 1, null)),

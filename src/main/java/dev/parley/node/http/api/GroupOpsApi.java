@@ -22,12 +22,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The endpoint that submits membership ops. Each op of a batch has its own signature and result.
- */
+/// The endpoint that submits membership ops. Each op of a batch has its own signature and result.
 public final class GroupOpsApi {
 
-  /** Signatures verified per event loop turn. Without native code, 100 would block the loop. */
+  /// Signatures verified per event loop turn. Without native code, 100 would block the loop.
   private static final int OPS_PER_BATCH = 8;
 
   private final Vertx vertx;
@@ -76,7 +74,7 @@ public final class GroupOpsApi {
     new Batch(call, body, untilDurable).verifyFrom(0);
   }
 
-  /** Submits a verified op that undoes nothing. Never fails. */
+  /// Submits a verified op that undoes nothing. Never fails.
   public Future<OpResult> submit(AuthenticatedCall call, MemberOp op) {
     return submit(call, op, normalWriter, call.query().untilDurable());
   }
@@ -85,10 +83,8 @@ public final class GroupOpsApi {
     writes.answer(call, results);
   }
 
-  /**
-   * Submits an op. One with a stale signed time is only looked up, since it may be a retry after a
-   * lost response.
-   */
+  /// Submits an op. One with a stale signed time is only looked up, since it may be a retry after a
+  /// lost response.
   private Future<OpResult> submit(
       AuthenticatedCall call, MemberOp op, WriterClient writer, boolean untilDurable) {
     Future<Outcome> submitted =
@@ -132,7 +128,7 @@ public final class GroupOpsApi {
       }
     }
 
-    /** Submits all ops in one event loop turn, so that they reach the writer together, in order. */
+    /// Submits all ops in one event loop turn, so that they reach the writer together, in order.
     private void submitAll() {
       List<Future<OpResult>> results = new ArrayList<>();
       for (int i = 0; i < ops.size(); i++) {

@@ -30,7 +30,7 @@ import dev.parley.protocol.records.Signed;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads members and ops of groups and channels, and lets members leave. */
+/// Reads members and ops of groups and channels, and lets members leave.
 public final class GroupsApi {
 
   private final ReaderClient reader;

@@ -15,11 +15,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The body of a request for several identities.
- *
- * @param versions for each user, the version of the identity that the client has; null for none
- */
+/// The body of a request for several identities.
+///
+/// @param versions for each user, the version of the identity that the client has; null for none
 record IdentitiesBody(Map<Address, @Nullable Version> versions) {
 
   static IdentitiesBody read(byte[] body) {

@@ -20,21 +20,19 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON body of a request to send a message. */
+/// The JSON body of a request to send a message.
 public record MessageBody(
     int type, String text, Bytes control, Directive directive, @Nullable Conditions conditions) {
 
-  /**
-   * The maximum number of identity versions in a precondition: those of the two users of a dialog.
-   */
+  /// The maximum number of identity versions in a precondition: those of the two users of a dialog.
   private static final int MAX_IDENTITIES = 2;
 
-  /** Reads a body that must have {@code text}. */
+  /// Reads a body that must have `text`.
   public static MessageBody ofMessage(byte[] body) {
     return read(body, true);
   }
 
-  /** Reads a body without {@code text}, which must have {@code msg_type}. */
+  /// Reads a body without `text`, which must have `msg_type`.
   static MessageBody ofControl(byte[] body) {
     return read(body, false);
   }

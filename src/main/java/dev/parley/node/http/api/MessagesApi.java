@@ -31,19 +31,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The endpoints for the messages and read positions of dialogs, groups and channels.
- *
- * <p>A client's message enters the node here: the parser builds the record from the request. Once
- * its signature is verified, the handler checks its preconditions, and passes it to {@link
- * RecordSubmitter}. Runs on an HTTP event loop.
- */
+/// The endpoints for the messages and read positions of dialogs, groups and channels.
+///
+/// A client's message enters the node here: the parser builds the record from the request. Once its
+/// signature is verified, the handler checks its preconditions, and passes it to [RecordSubmitter].
+/// Runs on an HTTP event loop.
 public final class MessagesApi {
 
-  /**
-   * The size limit of a message page. Without it, 500 messages could reach 64 MiB and block the
-   * event loop.
-   */
+  /// The size limit of a message page. Without it, 500 messages could reach 64 MiB and block the
+  /// event loop.
   private static final int MAX_PAGE_BYTES = 1024 * 1024;
 
   private final ReaderClient reader;
@@ -94,7 +90,7 @@ public final class MessagesApi {
         (call, message) -> submit(call, message, body.conditions()));
   }
 
-  /** Submits a message if its conditions hold. */
+  /// Submits a message if its conditions hold.
   private void submit(AuthenticatedCall call, Message message, @Nullable Conditions conditions) {
     Runnable submit = () -> submitter.submit(call, message, sent(message));
     // Skip the preconditions of a stale request: it stores nothing, and may be a replay by anybody
@@ -116,7 +112,7 @@ public final class MessagesApi {
         });
   }
 
-  /** Writes the fields of the response to a send. */
+  /// Writes the fields of the response to a send.
   public static BiConsumer<JsonWriter, Outcome> sent(Message message) {
     return (json, outcome) -> {
       json.field("msg_id", message.key()).field("chat_id", message.chat());
@@ -161,7 +157,7 @@ public final class MessagesApi {
     return (next == null ? json.nullValue() : json.string(MessageCursor.format(next))).end();
   }
 
-  /** Estimates a page's JSON size, slightly high, so that the buffer need not grow. */
+  /// Estimates a page's JSON size, slightly high, so that the buffer need not grow.
   private static int expectedSize(MessagesPage page) {
     int size = 64;
     for (Message message : page.messages()) {

@@ -32,7 +32,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The endpoint {@code GET /node}, which clients call before they can sign. */
+/// The endpoint `GET /node`, which clients call before they can sign.
 public final class NodeApi {
 
   private final NodeDescription node;
@@ -53,10 +53,8 @@ public final class NodeApi {
   @LateInit private JsonWriter answer;
   @LateInit private JsonWriter answerWithoutPeers;
 
-  /**
-   * @param showPeers whether everybody may see the peers' identities, and not only operators
-   * @param others where clients may go on; a private node names none here
-   */
+  /// @param showPeers whether everybody may see the peers' identities, and not only operators
+  /// @param others where clients may go on; a private node names none here
   public NodeApi(
       NodeDescription node,
       FormerUrls formerUrls,
@@ -109,16 +107,14 @@ public final class NodeApi {
         _ -> call.answer(200, answer(state.result(), kept.result(), known.result(), withPeers)));
   }
 
-  /**
-   * Returns the public node information: what a client needs to sign and a node to join, without
-   * peers or traffic.
-   */
+  /// Returns the public node information: what a client needs to sign and a node to join, without
+  /// peers or traffic.
   private JsonWriter forStrangers(NetworkState state, StoreCondition.@Nullable Limits kept) {
     JsonWriter json = basics(state, kept).name("network").object();
     return json.field("catching_up", state.catchingUp()).end().end();
   }
 
-  /** Caches the response until the state changes, because the endpoint needs no signature. */
+  /// Caches the response until the state changes, because the endpoint needs no signature.
   private JsonWriter answer(
       NetworkState state,
       StoreCondition.@Nullable Limits kept,
@@ -139,9 +135,7 @@ public final class NodeApi {
     return withPeers ? answer : answerWithoutPeers;
   }
 
-  /**
-   * @param withPeers whether to include the peers' identities
-   */
+  /// @param withPeers whether to include the peers' identities
   private JsonWriter node(
       NetworkState state,
       StoreCondition.@Nullable Limits kept,
@@ -161,9 +155,7 @@ public final class NodeApi {
     return new NetworkJson(clock.millis()).write(json, state, withPeers).end();
   }
 
-  /**
-   * @param kept the retention and file size limits; null until the store has responded
-   */
+  /// @param kept the retention and file size limits; null until the store has responded
   private JsonWriter basics(NetworkState state, StoreCondition.@Nullable Limits kept) {
     JsonWriter json = new JsonWriter(2_048).object();
     json.field("peer_id", node.id().toString()).name("addresses").array();

@@ -17,20 +17,16 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The result of one op in a batch request.
- *
- * @param outcome null if the store gave no outcome
- */
+/// The result of one op in a batch request.
+///
+/// @param outcome null if the store gave no outcome
 public record OpResult(MemberOp op, @Nullable Outcome outcome, @Nullable HttpError error) {
 
   static OpResult rejected(MemberOp op, HttpError error) {
     return new OpResult(op, null, error);
   }
 
-  /**
-   * @param submitted has no outcome for an old op that is not stored
-   */
+  /// @param submitted has no outcome for an old op that is not stored
   static OpResult of(HttpCall call, MemberOp op, AsyncResult<Outcome> submitted) {
     if (submitted.failed()) {
       return rejected(op, call.exchange().errorFor(submitted.cause()));
@@ -52,12 +48,10 @@ public record OpResult(MemberOp op, @Nullable Outcome outcome, @Nullable HttpErr
     return WriteStatus.of(requireNonNull(outcome), wait, confirmed.contains(op.key()));
   }
 
-  /**
-   * Responds with the results of all ops. If no op is new, the first error becomes the response's
-   * error.
-   *
-   * @param confirmed the ops that a sibling has confirmed
-   */
+  /// Responds with the results of all ops. If no op is new, the first error becomes the response's
+  /// error.
+  ///
+  /// @param confirmed the ops that a sibling has confirmed
   static void answer(HttpCall call, List<OpResult> results, Set<Hash> confirmed) {
     Wait wait = call.query().waitUntil();
     HttpError first =

@@ -12,7 +12,7 @@ import dev.parley.protocol.records.MemberOp;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads {@code {ops: […], undo?}}, where each op is a {@link SubmittedOpJson}. */
+/// Reads `{ops: […], undo?}`, where each op is a [SubmittedOpJson].
 public final class OpsBody {
 
   public static final int MAX_OPS = 100;
@@ -29,7 +29,7 @@ public final class OpsBody {
     this.node = node;
   }
 
-  /** Parses a body. The ops are well-formed, but their signatures are not verified yet. */
+  /// Parses a body. The ops are well-formed, but their signatures are not verified yet.
   public static OpsBody read(byte[] body, Hash chat, Address author, NodeId node) {
     OpsBody parser = new OpsBody(chat, author, node);
     try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
@@ -51,7 +51,7 @@ public final class OpsBody {
     return ops;
   }
 
-  /** Whether the ops deliberately undo changes that the author has seen. */
+  /// Whether the ops deliberately undo changes that the author has seen.
   public boolean undo() {
     return undo;
   }

@@ -3,12 +3,10 @@ package dev.parley.node.http.api;
 import dev.parley.node.http.server.Cors;
 import dev.parley.protocol.NodeId;
 
-/**
- * A failover node for the clients of an open network.
- *
- * @param url the node's URL
- * @param id the peer id for which clients sign requests there
- */
+/// A failover node for the clients of an open network.
+///
+/// @param url the node's URL
+/// @param id the peer id for which clients sign requests there
 public record OtherNode(String url, NodeId id) {
 
   public OtherNode {
@@ -17,7 +15,7 @@ public record OtherNode(String url, NodeId id) {
     }
   }
 
-  /** Reads {@code URL#PEER_ID}. */
+  /// Reads `URL#PEER_ID`.
   public static OtherNode parse(String text) {
     int hash = text.lastIndexOf('#');
     if (hash < 0) {

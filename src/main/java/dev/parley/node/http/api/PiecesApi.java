@@ -26,30 +26,25 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** The endpoints under {@code /files}, by which clients upload and download the bytes of files. */
+/// The endpoints under `/files`, by which clients upload and download the bytes of files.
 public final class PiecesApi {
 
   private static final Pattern INDEX = Pattern.compile("0|[1-9]\\d{0,3}");
 
-  /**
-   * The maximum number of pieces that a file status request awaits from other nodes, sequentially.
-   */
+  /// The maximum number of pieces that a file status request awaits from other nodes, sequentially.
   private static final int MAX_GATHERED = 32;
 
-  /**
-   * The file and piece that a request path addresses.
-   *
-   * @param index the piece's index, or {@code LIST} if the path has none
-   */
+  /// The file and piece that a request path addresses.
+  ///
+  /// @param index the piece's index, or `LIST` if the path has none
   private record Target(FileRef ref, int index) {}
 
   private final ReaderClient reader;
   private final FilesClient files;
   private final boolean isBalanced;
 
-  /**
-   * @param isBalanced whether a load balancer may have sent other parts of an upload to other nodes
-   */
+  /// @param isBalanced whether a load balancer may have sent other parts of an upload to other
+  ///   nodes
   public PiecesApi(ReaderClient reader, FilesClient files, boolean isBalanced) {
     this.isBalanced = isBalanced;
     this.reader = reader;
@@ -76,7 +71,7 @@ public final class PiecesApi {
         });
   }
 
-  /** Waits for the pieces that other nodes have, so that the uploader does not send them again. */
+  /// Waits for the pieces that other nodes have, so that the uploader does not send them again.
   private Future<FileState> gather(LiveFile file, int waits) {
     return files
         .state(file)
@@ -122,10 +117,8 @@ public final class PiecesApi {
                 upload(file, target.index(), bytes, call.bodyHash()), _ -> call.answerNothing()));
   }
 
-  /**
-   * Stores an uploaded piece. Behind a load balancer, it waits for the piece list, which another
-   * node may have received.
-   */
+  /// Stores an uploaded piece. Behind a load balancer, it waits for the piece list, which another
+  /// node may have received.
   private Future<Boolean> upload(LiveFile file, int index, Bytes bytes, Hash hash) {
     return files
         .upload(file, index, bytes, hash)
@@ -135,9 +128,7 @@ public final class PiecesApi {
                 : Future.failedFuture(failure));
   }
 
-  /**
-   * Looks up a file for the caller. An unauthorized file gets the same response as a missing one.
-   */
+  /// Looks up a file for the caller. An unauthorized file gets the same response as a missing one.
   private void withFile(AuthenticatedCall call, Target target, Consumer<LiveFile> next) {
     call.then(
         reader.fileOf(new Query.FileOf(target.ref(), call.user())),

@@ -33,35 +33,29 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Provides read-your-writes consistency across siblings. A write's response carries a token in a
- * header, which the client sends with its next requests. Such a request waits until this node has
- * the record too. Confined to one event loop.
- */
+/// Provides read-your-writes consistency across siblings. A write's response carries a token in a
+/// header, which the client sends with its next requests. Such a request waits until this node has
+/// the record too. Confined to one event loop.
 public final class ReadYourWrites implements AccessControl {
 
-  /** The longest wait while all siblings are connected, so that the record must be in transit. */
+  /// The longest wait while all siblings are connected, so that the record must be in transit.
   static final long MAX_WAIT_MS = 5_000;
 
-  /**
-   * The timeout while a sibling is disconnected, since the record may be lost with that sibling.
-   */
+  /// The timeout while a sibling is disconnected, since the record may be lost with that sibling.
   static final long SHORT_WAIT_MS = 1_000;
 
-  /** How long to wait for gossip before querying the peers for a record. */
+  /// How long to wait for gossip before querying the peers for a record.
   private static final long ASK_PEERS_MS = 250;
 
   private static final Backoff BACKOFF = new Backoff(2, 100);
   static final int MAX_WAITING = 256;
   static final int MAX_WAITING_PER_IP = 64;
 
-  /** The limit on waiting requests of non-members, who may have just joined at a sibling. */
+  /// The limit on waiting requests of non-members, who may have just joined at a sibling.
   static final int MAX_WAITING_STRANGERS = 64;
 
-  /**
-   * A cache of writes that no request needs to wait for, because they have arrived or a wait has
-   * timed out. Thread-safe.
-   */
+  /// A cache of writes that no request needs to wait for, because they have arrived or a wait has
+  /// timed out. Thread-safe.
   public static final class Settled {
     private static final int MAX_REMEMBERED = 32_768;
     private static final int KEY_BYTES = Address.LENGTH + 1 + Hash.LENGTH + Long.BYTES;
@@ -100,11 +94,9 @@ public final class ReadYourWrites implements AccessControl {
   private @Nullable NetworkState countedState;
   private long connectedSiblings;
 
-  /**
-   * @param isStranger whether the node is private, and a user is not a member
-   * @param next the access control, which runs after the wait, since the awaited write may be the
-   *     user's join
-   */
+  /// @param isStranger whether the node is private, and a user is not a member
+  /// @param next the access control, which runs after the wait, since the awaited write may be the
+  ///   user's join
   public ReadYourWrites(
       Vertx vertx,
       Siblings siblings,
@@ -155,19 +147,15 @@ public final class ReadYourWrites implements AccessControl {
         });
   }
 
-  /**
-   * Prevents a timing side channel. A record's signature can be replayed, so it does not
-   * authenticate the caller; such a call waits only for ops, or its delay would reveal what the
-   * author has written.
-   */
+  /// Prevents a timing side channel. A record's signature can be replayed, so it does not
+  /// authenticate the caller; such a call waits only for ops, or its delay would reveal what the
+  /// author has written.
   private static boolean mayWaitFor(AuthenticatedCall call, Query.Write write) {
     return call.endpoint().access() != Endpoint.Access.RECORD || write.domain() == Domain.MEMBERS;
   }
 
-  /**
-   * Adds a write token to the response. An op's parents need none, since the op takes effect only
-   * after them.
-   */
+  /// Adds a write token to the response. An op's parents need none, since the op takes effect only
+  /// after them.
   private void nameInResponse(
       AuthenticatedCall call, List<Query.Write> written, SignedRecord record) {
     if (record instanceof MemberOp op) {
@@ -229,17 +217,13 @@ public final class ReadYourWrites implements AccessControl {
     return connectedSiblings < siblings.addresses().size() ? SHORT_WAIT_MS : MAX_WAIT_MS;
   }
 
-  /**
-   * One request's wait for its writes. It polls the store, which unlike a commit listener costs
-   * nothing while no request waits.
-   */
+  /// One request's wait for its writes. It polls the store, which unlike a commit listener costs
+  /// nothing while no request waits.
   private final class Wait {
     private final Address user;
 
-    /**
-     * The sum of the backoff delays. It replaces wall-clock time, so that a busy node does not time
-     * out before it has polled.
-     */
+    /// The sum of the backoff delays. It replaces wall-clock time, so that a busy node does not
+    /// time out before it has polled.
     private long waitedMs;
 
     private long askPeersAtMs = ASK_PEERS_MS;

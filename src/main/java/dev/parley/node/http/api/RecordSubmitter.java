@@ -21,13 +21,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Connects the HTTP API to the write path: sends an authenticated record to the writer over the
- * event bus, and responds according to the request's write concern.
- *
- * <p>Retries are idempotent. A request whose signed time is stale stores nothing, and succeeds only
- * if the record is already stored. Confined to one event loop.
- */
+/// Connects the HTTP API to the write path: sends an authenticated record to the writer over the
+/// event bus, and responds according to the request's write concern.
+///
+/// Retries are idempotent. A request whose signed time is stale stores nothing, and succeeds only
+/// if the record is already stored. Confined to one event loop.
 public final class RecordSubmitter {
 
   private final UserRateLimits rateLimits;
@@ -49,11 +47,9 @@ public final class RecordSubmitter {
     this.replication = replication;
   }
 
-  /**
-   * Submits the record that the caller has signed, and responds.
-   *
-   * @param fields writes the fields of the response before its status
-   */
+  /// Submits the record that the caller has signed, and responds.
+  ///
+  /// @param fields writes the fields of the response before its status
   void submit(AuthenticatedCall call, SignedRecord record, BiConsumer<JsonWriter, Outcome> fields) {
     store(
         call,
@@ -61,7 +57,7 @@ public final class RecordSubmitter {
         outcome -> answer(call, record, outcome, json -> fields.accept(json, outcome)));
   }
 
-  /** Stores a verified record, and continues with its outcome unless it is rejected. */
+  /// Stores a verified record, and continues with its outcome unless it is rejected.
   void store(AuthenticatedCall call, SignedRecord record, Consumer<Outcome> next) {
     boolean untilDurable = call.query().untilDurable();
     call.then(
@@ -92,7 +88,7 @@ public final class RecordSubmitter {
     return record instanceof MemberOp ? replays.submitOne(submit) : submit.get();
   }
 
-  /** The outcome for a record that is already stored. */
+  /// The outcome for a record that is already stored.
   Future<@Nullable Outcome> known(SignedRecord record) {
     return reader
         .record(record.domain(), record.key())
@@ -107,11 +103,9 @@ public final class RecordSubmitter {
         });
   }
 
-  /**
-   * Responds to the write of a record, after a sibling's confirmation if the request asks for one.
-   *
-   * @param fields writes the fields of the response before its status
-   */
+  /// Responds to the write of a record, after a sibling's confirmation if the request asks for one.
+  ///
+  /// @param fields writes the fields of the response before its status
   void answer(
       AuthenticatedCall call, SignedRecord record, Outcome outcome, Consumer<JsonWriter> fields) {
     Wait wait = call.query().waitUntil();
@@ -130,7 +124,7 @@ public final class RecordSubmitter {
     }
   }
 
-  /** Responds with the results of ops, after their confirmations if the request asks for them. */
+  /// Responds with the results of ops, after their confirmations if the request asks for them.
   void answer(AuthenticatedCall call, List<OpResult> results) {
     List<OpResult> stored = results.stream().filter(result -> result.error() == null).toList();
     if (call.query().waitUntil() != Wait.REPLICATED || stored.isEmpty()) {

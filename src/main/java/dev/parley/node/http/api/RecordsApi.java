@@ -22,18 +22,18 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The endpoints by which users check whether their records are stored. */
+/// The endpoints by which users check whether their records are stored.
 public final class RecordsApi {
 
-  /** The maximum number of ids in one request for missing records. */
+  /// The maximum number of ids in one request for missing records.
   private static final int MAX_IDS = 2_000;
 
   private static final int MAX_FILES = 256;
 
-  /** The ids that cost one rate-limit token. */
+  /// The ids that cost one rate-limit token.
   private static final int IDS_PER_TOKEN = 40;
 
-  /** The rate-limit weight of a file, in ids, since a file also needs a disk lookup. */
+  /// The rate-limit weight of a file, in ids, since a file also needs a disk lookup.
   private static final int IDS_PER_FILE = 10;
 
   private final UserRateLimits rateLimits;
@@ -110,10 +110,8 @@ public final class RecordsApi {
     return new Query.MissingRecords(user, messages, ops, files, List.of());
   }
 
-  /**
-   * Returns the files that have no record or missing pieces. Checks them sequentially, to leave
-   * capacity for uploads.
-   */
+  /// Returns the files that have no record or missing pieces. Checks them sequentially, to leave
+  /// capacity for uploads.
   private Future<List<Hash>> lackingFiles(Query.MissingRecords missing) {
     List<Hash> lacking = new ArrayList<>(missing.files());
     Future<?> done = Future.succeededFuture();

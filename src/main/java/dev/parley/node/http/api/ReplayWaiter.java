@@ -11,10 +11,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/**
- * Submits ops, and holds back the outcome of one whose group is being replayed. It polls the writer
- * with exponential backoff, for about five seconds. Confined to one Vert.x context.
- */
+/// Submits ops, and holds back the outcome of one whose group is being replayed. It polls the
+/// writer with exponential backoff, for about five seconds. Confined to one Vert.x context.
 public final class ReplayWaiter {
 
   private static final Backoff BACKOFF = new Backoff(10, 2_560);
@@ -23,10 +21,8 @@ public final class ReplayWaiter {
   private final int maxWaiting;
   private int waiting;
 
-  /**
-   * @param maxWaiting how many ops may wait; further ones fail with {@link Refusal#GROUP_BUSY}.
-   *     Anybody can create a slow group, whose ops must not starve other requests
-   */
+  /// @param maxWaiting how many ops may wait; further ones fail with [Refusal#GROUP_BUSY]. Anybody
+  ///   can create a slow group, whose ops must not starve other requests
   public ReplayWaiter(Vertx vertx, int maxWaiting) {
     this.vertx = vertx;
     this.maxWaiting = maxWaiting;
@@ -40,7 +36,7 @@ public final class ReplayWaiter {
     return submit(() -> submit.get().map(List::of)).map(outcomes -> outcomes.getFirst());
   }
 
-  /** Submits records together, and all of them again while one of them waits for a replay. */
+  /// Submits records together, and all of them again while one of them waits for a replay.
   Future<List<Outcome>> submit(Supplier<Future<List<Outcome>>> submit) {
     return submit
         .get()

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Metrics of the writes with {@code wait=replicated}, shared by all event loops. */
+/// Metrics of the writes with `wait=replicated`, shared by all event loops.
 public final class ReplicationMetrics {
 
   private final Map<ConfirmResult, Counter> records = new EnumMap<>(ConfirmResult.class);
@@ -38,7 +38,7 @@ public final class ReplicationMetrics {
             .register(registry);
   }
 
-  /** Returns how many records a connected peer has failed to confirm since the start. */
+  /// Returns how many records a connected peer has failed to confirm since the start.
   public long unconfirmed() {
     return Stream.of(ConfirmResult.REFUSED, ConfirmResult.TIMEOUT, ConfirmResult.OVERLOADED)
         .mapToLong(result -> (long) requireNonNull(records.get(result)).count())

@@ -20,16 +20,12 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Waits until applied records are durable here and at a sibling. Both happen at the same time, so a
- * write waits for one sync of a disk and one round trip. Confined to one Vert.x context.
- */
+/// Waits until applied records are durable here and at a sibling. Both happen at the same time, so
+/// a write waits for one sync of a disk and one round trip. Confined to one Vert.x context.
 public final class ReplicationWaiter {
 
-  /**
-   * The event-bus timeout, for a cluster process that has died. The peer-to-peer side has its own
-   * timeout.
-   */
+  /// The event-bus timeout, for a cluster process that has died. The peer-to-peer side has its own
+  /// timeout.
   private static final long BUS_TIMEOUT_MILLIS = ConfirmRequest.TIMEOUT_MILLIS + 500;
 
   private final Vertx vertx;
@@ -52,17 +48,15 @@ public final class ReplicationWaiter {
     this.metrics = metrics;
   }
 
-  /**
-   * Returns the stored copy of a client's record. After a retry, it may be signed for another node,
-   * or be a newer version.
-   */
+  /// Returns the stored copy of a client's record. After a retry, it may be signed for another
+  /// node, or be a newer version.
   Future<@Nullable SignedRecord> storedCopy(SignedRecord written, Outcome outcome) {
     return outcome.status() == Outcome.Status.STORED
         ? Future.succeededFuture(written.withHlc(outcome.hlc()))
         : reader.record(written.domain(), outcome.key());
   }
 
-  /** The keys of the records that a sibling has confirmed. Fails if this node's store fails. */
+  /// The keys of the records that a sibling has confirmed. Fails if this node's store fails.
   Future<Set<Hash>> await(List<Future<SignedRecord>> storedCopies) {
     Future<Set<Hash>> confirmed =
         Future.all(storedCopies)
@@ -82,10 +76,8 @@ public final class ReplicationWaiter {
         .map(results -> confirmedKeys(records, results));
   }
 
-  /**
-   * Maps an event bus failure to a replication result. A node without the role {@code p2p} has no
-   * consumer.
-   */
+  /// Maps an event bus failure to a replication result. A node without the role `p2p` has no
+  /// consumer.
   private static ConfirmResult resultOf(Throwable failure) {
     return failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.TIMEOUT
         ? ConfirmResult.TIMEOUT

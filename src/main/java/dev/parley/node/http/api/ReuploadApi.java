@@ -31,19 +31,17 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The endpoint {@code POST /records}, by which a device re-uploads ops and messages that the node
- * has lost. This class checks the signatures. The writer decides what the caller may re-upload.
- */
+/// The endpoint `POST /records`, by which a device re-uploads ops and messages that the node has
+/// lost. This class checks the signatures. The writer decides what the caller may re-upload.
 public final class ReuploadApi {
 
   private static final int MAX_RECORDS = 100;
   private static final String MALFORMED = "malformed";
 
-  /** An unparsed record from the request body. */
+  /// An unparsed record from the request body.
   private record Entry(Domain domain, Hash id, byte[] json) {}
 
-  /** An entry with its verified record, or else with the code of its refusal. */
+  /// An entry with its verified record, or else with the code of its refusal.
   private record Checked(Hash id, @Nullable SignedRecord record, @Nullable String code) {
 
     Checked refusedUnless(Predicate<SignedRecord> isAllowed) {
@@ -102,10 +100,8 @@ public final class ReuploadApi {
     return checked.stream().map(Checked::record).filter(Objects::nonNull).toList();
   }
 
-  /**
-   * Splits the body into ops and then messages. Only their ids are parsed here, so that a malformed
-   * record fails alone.
-   */
+  /// Splits the body into ops and then messages. Only their ids are parsed here, so that a
+  /// malformed record fails alone.
   private static List<Entry> read(byte[] body) {
     List<Entry> entries = new ArrayList<>();
     List<Entry> messages = new ArrayList<>();

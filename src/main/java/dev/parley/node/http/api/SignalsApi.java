@@ -11,7 +11,7 @@ import dev.parley.protocol.codec.JsonWriter;
 import dev.parley.protocol.signal.Signal;
 import java.util.stream.Stream;
 
-/** Endpoints that tell the others in a chat that a user is typing. */
+/// Endpoints that tell the others in a chat that a user is typing.
 public final class SignalsApi {
 
   private final SignalClient signals;
@@ -35,7 +35,7 @@ public final class SignalsApi {
     return Stream.of(Candidate.of(signal, call -> relay(call, signal)));
   }
 
-  /** Relays a typing signal. The response does not reveal whether anybody received it. */
+  /// Relays a typing signal. The response does not reveal whether anybody received it.
   private void relay(AuthenticatedCall call, Signal signal) {
     call.validateQuery();
     call.then(

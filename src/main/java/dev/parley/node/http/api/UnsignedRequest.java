@@ -19,15 +19,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * A request to the API, for tools that sign it. It builds records with the parsers of the node, so
- * the two agree on what a signature covers.
- *
- * @param target the path and the query
- */
+/// A request to the API, for tools that sign it. It builds records with the parsers of the node, so
+/// the two agree on what a signature covers.
+///
+/// @param target the path and the query
 public record UnsignedRequest(String method, String target, byte[] body) {
 
-  /** The endpoint of the request; empty if the API has none. */
+  /// The endpoint of the request; empty if the API has none.
   public Optional<Endpoint> endpoint() {
     return Stream.of(Endpoint.values())
         .filter(endpoint -> endpoint.method().name().equals(method))
@@ -35,19 +33,17 @@ public record UnsignedRequest(String method, String target, byte[] body) {
         .findFirst();
   }
 
-  /** The group of a request below {@code /groups}. */
+  /// The group of a request below `/groups`.
   public Hash chat() {
     return Hash.parse(parameter());
   }
 
-  /**
-   * Returns the text to sign: that of the record or signal which the request creates, or else that
-   * of the request.
-   *
-   * @param signed the author, the time and the node; its signature is ignored
-   * @param kindOf looks up the kind of a group, which is signed but not sent
-   * @throws HttpError if the node would reject the body
-   */
+  /// Returns the text to sign: that of the record or signal which the request creates, or else that
+  /// of the request.
+  ///
+  /// @param signed the author, the time and the node; its signature is ignored
+  /// @param kindOf looks up the kind of a group, which is signed but not sent
+  /// @throws HttpError if the node would reject the body
   public byte[] signingString(Signed signed, Function<Hash, ChatKind> kindOf) {
     Endpoint endpoint = endpoint().orElse(null);
     if (endpoint == null || endpoint.access() != Endpoint.Access.RECORD) {

@@ -35,16 +35,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Endpoints for the inbox and for identities. */
+/// Endpoints for the inbox and for identities.
 public final class UsersApi {
 
-  /**
-   * The identities that cost one rate-limit token. Unlike ops, they need no signature verification
-   * here.
-   */
+  /// The identities that cost one rate-limit token. Unlike ops, they need no signature verification
+  /// here.
   private static final int IDENTITIES_PER_TOKEN = 16;
 
-  /** The size of an inbox page beyond which its remaining entries omit their message previews. */
+  /// The size of an inbox page beyond which its remaining entries omit their message previews.
   static final int FULL_INBOX_BYTES = 640 * 1024;
 
   private final UserRateLimits rateLimits;
@@ -88,11 +86,9 @@ public final class UsersApi {
     return (page.next() == null ? json.nullValue() : json.hex(page.next())).end();
   }
 
-  /**
-   * Writes one inbox entry.
-   *
-   * @param withMessage false to omit the preview of the newest message
-   */
+  /// Writes one inbox entry.
+  ///
+  /// @param withMessage false to omit the preview of the newest message
   private static void writeConversation(
       JsonWriter json, Conversation conversation, boolean withMessage) {
     json.object().field("chat_id", conversation.chat());
@@ -186,7 +182,7 @@ public final class UsersApi {
     return IdentitiesSize.jsonBytes(identity.contentBytes());
   }
 
-  /** Loads identities, and fetches the missing ones from the peers in one query. */
+  /// Loads identities, and fetches the missing ones from the peers in one query.
   private Future<List<SignedRecord>> identitiesOf(List<Hash> keys) {
     return reader
         .records(Domain.IDENTITY, keys)
@@ -204,7 +200,7 @@ public final class UsersApi {
         });
   }
 
-  /** Asks the peers if the identity is not here: the node may still be catching up. */
+  /// Asks the peers if the identity is not here: the node may still be catching up.
   private Future<@Nullable Identity> identityOf(Address user) {
     Query.IdentityOf query = new Query.IdentityOf(user);
     return reader

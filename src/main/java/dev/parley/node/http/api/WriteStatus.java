@@ -3,12 +3,10 @@ package dev.parley.node.http.api;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.http.request.Wait;
 
-/**
- * The durability status in the response to a write. For a batch, the first in this order determines
- * the HTTP status.
- */
+/// The durability status in the response to a write. For a batch, the first in this order
+/// determines the HTTP status.
 enum WriteStatus {
-  /** Replication was requested, but no sibling has confirmed the record. */
+  /// Replication was requested, but no sibling has confirmed the record.
   NOT_REPLICATED(202, "committed"),
   REPLICATED(201, "replicated"),
   COMMITTED(201, "committed"),
@@ -23,10 +21,8 @@ enum WriteStatus {
     this.word = word;
   }
 
-  /**
-   * Determines a write's status. A retry with {@code wait=replicated} is treated like the first
-   * attempt, which may not have replicated.
-   */
+  /// Determines a write's status. A retry with `wait=replicated` is treated like the first attempt,
+  /// which may not have replicated.
   static WriteStatus of(Outcome outcome, Wait wait, boolean isConfirmed) {
     boolean isKnown = outcome.status() == Outcome.Status.KNOWN;
     return switch (wait) {
@@ -40,7 +36,7 @@ enum WriteStatus {
     return code;
   }
 
-  /** The member {@code status} in JSON. */
+  /// The member `status` in JSON.
   String word() {
     return word;
   }

@@ -12,9 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * The header {@code X-Written}: tokens of the form {@code KIND.KEY} or {@code KIND.KEY.VERSION}.
- */
+/// The header `X-Written`: tokens of the form `KIND.KEY` or `KIND.KEY.VERSION`.
 final class WriteTokens {
 
   static final int MAX_IN_REQUEST = 16;
@@ -26,7 +24,7 @@ final class WriteTokens {
 
   private WriteTokens() {}
 
-  /** Parses a request's write tokens, and skips those of unknown record kinds. */
+  /// Parses a request's write tokens, and skips those of unknown record kinds.
   static List<Query.Write> read(MultiMap headers) {
     String header = headers.get(HEADER);
     if (header == null || header.isEmpty()) {

@@ -1,4 +1,4 @@
-/** The handlers of the core HTTP API: messages, groups, identities, files and node information. */
+/// The handlers of the core HTTP API: messages, groups, identities, files and node information.
 @NullMarked
 package dev.parley.node.http.api;
 

@@ -18,17 +18,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
-/**
- * The authentication stage. A signed call passes signature verification, the application's {@link
- * Guard}, {@link AccessControl} and the per-user rate limit, in this order, before its handler
- * runs. Since verification comes first, a forged request gets the same response whichever user it
- * names, which prevents user enumeration.
- *
- * <p>There are no sessions. A client signs either the request (method, path, query and body hash)
- * or the record that the request creates, which peers can then verify too. Authorization is
- * separate: access control decides who may use the node, and the store who may use a chat. Confined
- * to one event loop.
- */
+/// The authentication stage. A signed call passes signature verification, the application's
+/// [Guard], [AccessControl] and the per-user rate limit, in this order, before its handler runs.
+/// Since verification comes first, a forged request gets the same response whichever user it names,
+/// which prevents user enumeration.
+///
+/// There are no sessions. A client signs either the request (method, path, query and body hash) or
+/// the record that the request creates, which peers can then verify too. Authorization is separate:
+/// access control decides who may use the node, and the store who may use a chat. Confined to one
+/// event loop.
 public final class Authenticator implements Dispatcher {
 
   private final Signatures signatures;
@@ -37,10 +35,8 @@ public final class Authenticator implements Dispatcher {
   private final Handlers handlers;
   private final ObjLongConsumer<Address> clockSkews;
 
-  /**
-   * @param clockSkews receives how far the node's clock is ahead of that of an authenticated user
-   *     who asks for events. That user need not be a member
-   */
+  /// @param clockSkews receives how far the node's clock is ahead of that of an authenticated user
+  ///   who asks for events. That user need not be a member
   public Authenticator(
       Signatures signatures,
       AccessControl accessControl,
@@ -105,7 +101,7 @@ public final class Authenticator implements Dispatcher {
     handler.accept(call);
   }
 
-  /** Throws unless the user signed the request. Returns the signed bytes. */
+  /// Throws unless the user signed the request. Returns the signed bytes.
   private byte[] verifyRequest(HttpCall call, Credentials claimed) {
     byte[] text = signingString(call, claimed);
     if (!isSigned(claimed, text)) {
@@ -128,7 +124,7 @@ public final class Authenticator implements Dispatcher {
     return signatures.signedBy(claimed.user(), claimed.version(), text, claimed.signature());
   }
 
-  /** Returns the candidate that the user has signed, and throws if there is none. */
+  /// Returns the candidate that the user has signed, and throws if there is none.
   private Candidate verifyRecord(HttpCall call, Credentials claimed, RecordParser parser) {
     List<Candidate> tried = new ArrayList<>(1);
     for (Iterator<Candidate> all = parser.parse(call, claimed.toSigned()).iterator();

@@ -9,7 +9,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A record or signal that a request's signature may cover, with the handler to run if it does. */
+/// A record or signal that a request's signature may cover, with the handler to run if it does.
 public final class Candidate {
 
   private final BiPredicate<Signatures, Credentials> isSigned;
@@ -33,7 +33,7 @@ public final class Candidate {
         handler);
   }
 
-  /** Unlike a record, a signal cannot be retried late, since no node stores it. */
+  /// Unlike a record, a signal cannot be retried late, since no node stores it.
   public static Candidate of(Signal signal, Consumer<AuthenticatedCall> handler) {
     return new Candidate(
         (signatures, claimed) ->

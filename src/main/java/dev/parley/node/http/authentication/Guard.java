@@ -9,14 +9,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An embedding application's access control, which runs after authentication and before the node's
- * own. It sees calls and records as the node has parsed and verified them, so the two cannot
- * disagree about who has signed what.
- */
+/// An embedding application's access control, which runs after authentication and before the node's
+/// own. It sees calls and records as the node has parsed and verified them, so the two cannot
+/// disagree about who has signed what.
 public interface Guard extends AccessControl {
 
-  /** Passes everything. It applies to the node's own ports, and to a plainly mounted router. */
+  /// Passes everything. It applies to the node's own ports, and to a plainly mounted router.
   Guard NONE =
       new Guard() {
         @Override
@@ -31,24 +29,22 @@ public interface Guard extends AccessControl {
         }
       };
 
-  /** Returns the guard that was attached to a call's request. */
+  /// Returns the guard that was attached to a call's request.
   static Guard of(HttpCall call) {
     return call.routing().get(Guard.class.getName(), NONE);
   }
 
-  /** Makes the node's router apply this guard to a request, and passes the request on. */
+  /// Makes the node's router apply this guard to a request, and passes the request on.
   default void attachTo(RoutingContext routing) {
     routing.put(Guard.class.getName(), this).next();
   }
 
-  /**
-   * Returns how long an event stream may stay open before its client must pass this guard again;
-   * null for no limit.
-   */
+  /// Returns how long an event stream may stay open before its client must pass this guard again;
+  /// null for no limit.
   default @Nullable Duration streamLifetime() {
     return null;
   }
 
-  /** Returns a test for which of these verified records the caller may re-upload. */
+  /// Returns a test for which of these verified records the caller may re-upload.
   Future<Predicate<SignedRecord>> mayReupload(AuthenticatedCall call, List<SignedRecord> records);
 }

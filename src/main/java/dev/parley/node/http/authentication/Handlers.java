@@ -12,17 +12,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The handlers of one event loop's endpoints, by what their callers sign. */
+/// The handlers of one event loop's endpoints, by what their callers sign.
 public final class Handlers {
 
-  /** Parses a request whose signature covers the record or signal that it creates. */
+  /// Parses a request whose signature covers the record or signal that it creates.
   @FunctionalInterface
   public interface RecordParser {
 
-    /**
-     * Returns what the caller may have signed, the likeliest first. It runs before authentication,
-     * so it must have no effect and must not read the store.
-     */
+    /// Returns what the caller may have signed, the likeliest first. It runs before authentication,
+    /// so it must have no effect and must not read the store.
     Stream<Candidate> parse(HttpCall request, Signed claimed);
   }
 
@@ -30,12 +28,12 @@ public final class Handlers {
   private final Map<Endpoint, Consumer<AuthenticatedCall>> requests = new EnumMap<>(Endpoint.class);
   private final Map<Endpoint, RecordParser> records = new EnumMap<>(Endpoint.class);
 
-  /** The mutable map of the handlers for calls without a signature. */
+  /// The mutable map of the handlers for calls without a signature.
   public Map<Endpoint, Consumer<HttpCall>> anonymous() {
     return anonymous;
   }
 
-  /** Sets the handler of an endpoint whose callers sign the request. */
+  /// Sets the handler of an endpoint whose callers sign the request.
   public void onRequest(Endpoint endpoint, Consumer<AuthenticatedCall> handler) {
     if (endpoint.access() != Access.REQUEST && !endpoint.maySign()) {
       throw new IllegalArgumentException(endpoint + " takes no signed request");
@@ -43,7 +41,7 @@ public final class Handlers {
     requests.put(endpoint, handler);
   }
 
-  /** Sets the parser of an endpoint whose callers sign a record or a signal. */
+  /// Sets the parser of an endpoint whose callers sign a record or a signal.
   public void onRecord(Endpoint endpoint, RecordParser parser) {
     if (endpoint.access() != Access.RECORD) {
       throw new IllegalArgumentException(endpoint + " takes no signed record");

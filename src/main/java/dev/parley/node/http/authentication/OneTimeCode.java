@@ -5,10 +5,10 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Locale;
 
-/** A code of 60 random bits that a person copies. */
+/// A code of 60 random bits that a person copies.
 public final class OneTimeCode {
 
-  /** Crockford's Base32, without letters that look like digits. */
+  /// Crockford's Base32, without letters that look like digits.
   private static final String ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
   private static final int LENGTH = 12;
@@ -28,7 +28,7 @@ public final class OneTimeCode {
     return new OneTimeCode(symbols.toString());
   }
 
-  /** Compares in constant time. Ignores case, spaces and dashes; reads O as 0, and I and L as 1. */
+  /// Compares in constant time. Ignores case, spaces and dashes; reads O as 0, and I and L as 1.
   public boolean matches(String entered) {
     String plain =
         entered
@@ -44,7 +44,7 @@ public final class OneTimeCode {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Formats the code in groups, such as {@code K7QM-2XHD-94TB}. */
+  /// Formats the code in groups, such as `K7QM-2XHD-94TB`.
   @Override
   public String toString() {
     return symbols.replaceAll("(.{" + GROUP + "})(?=.)", "$1-");

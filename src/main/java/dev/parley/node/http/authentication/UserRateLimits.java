@@ -9,10 +9,10 @@ import dev.parley.protocol.Address;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
-/** Charges signed calls to the rate limits of their users and IP addresses. Thread-safe. */
+/// Charges signed calls to the rate limits of their users and IP addresses. Thread-safe.
 public final class UserRateLimits {
 
-  /** The tokens that a rejected request costs its IP address, plus a charge for its body. */
+  /// The tokens that a rejected request costs its IP address, plus a charge for its body.
   private static final int REJECTION_TOKENS = 10;
 
   private static final int BODY_BYTES_PER_TOKEN = 256;
@@ -23,16 +23,12 @@ public final class UserRateLimits {
   private final boolean isPrivate;
   private final Predicate<Address> isMember;
 
-  /**
-   * A rate-limit key per user and IP address, so that the thief of a key cannot exhaust the tokens
-   * that its owner needs for a lock-out.
-   */
+  /// A rate-limit key per user and IP address, so that the thief of a key cannot exhaust the tokens
+  /// that its owner needs for a lock-out.
   private record UserAtIp(Address user, Object ip) {}
 
-  /**
-   * @param isPrivate whether the node is private: then a user has a rate limit at each IP address
-   * @param isMember whether a user is known to be in the private network
-   */
+  /// @param isPrivate whether the node is private: then a user has a rate limit at each IP address
+  /// @param isMember whether a user is known to be in the private network
   public UserRateLimits(
       RateLimiter perAddress,
       RateLimiter perIp,
@@ -46,14 +42,12 @@ public final class UserRateLimits {
     this.isMember = isMember;
   }
 
-  /**
-   * Takes one token from the user. The pieces of a file are free, since they must not delay the
-   * user's messages.
-   *
-   * <p>A record's signature does not identify the sender, since every reader can replay it. Such a
-   * call therefore only requires a token, which {@link #chargeNewRecord} takes, and its connection
-   * is not attributed to the author.
-   */
+  /// Takes one token from the user. The pieces of a file are free, since they must not delay the
+  /// user's messages.
+  ///
+  /// A record's signature does not identify the sender, since every reader can replay it. Such a
+  /// call therefore only requires a token, which [#chargeNewRecord] takes, and its connection is
+  /// not attributed to the author.
   void chargeRequest(AuthenticatedCall call) {
     if (!call.credentials().isFresh() || call.endpoint().transfersPieces()) {
       return;
@@ -65,7 +59,7 @@ public final class UserRateLimits {
     }
   }
 
-  /** Takes one token from the author of a record that the call has newly stored. */
+  /// Takes one token from the author of a record that the call has newly stored.
   public void chargeNewRecord(AuthenticatedCall call) {
     Object user = keyOfUser(call);
     perAddress.overdraw(user, 1);
@@ -74,12 +68,10 @@ public final class UserRateLimits {
     }
   }
 
-  /**
-   * Charges a batch request to the rate limits of both the user and the IP address, since user keys
-   * are free to create.
-   *
-   * @param requests the batch's weight, including the one request already charged
-   */
+  /// Charges a batch request to the rate limits of both the user and the IP address, since user
+  /// keys are free to create.
+  ///
+  /// @param requests the batch's weight, including the one request already charged
   public void chargeBatch(AuthenticatedCall call, int requests) {
     if (requests > 1) {
       perIp.charge(clientIp.of(call.exchange()), requests - 1, "IP address", call.response());
@@ -87,12 +79,10 @@ public final class UserRateLimits {
     }
   }
 
-  /**
-   * Charges a request's worst-case work to the rate limits in advance, overdrawing them if
-   * necessary. Otherwise any number of such requests could run concurrently.
-   *
-   * @return a callback that refunds the unused tokens
-   */
+  /// Charges a request's worst-case work to the rate limits in advance, overdrawing them if
+  /// necessary. Otherwise any number of such requests could run concurrently.
+  ///
+  /// @return a callback that refunds the unused tokens
   public IntConsumer chargeWork(AuthenticatedCall call, int tokens) {
     Object ip = clientIp.of(call.exchange());
     Object user = keyOfUser(call);
@@ -104,11 +94,9 @@ public final class UserRateLimits {
     };
   }
 
-  /**
-   * At a private node, penalizes the IP address if the call is rejected, unless a member has sent
-   * it. A body must be read and hashed before authentication, so its cost is charged afterwards,
-   * and later bodies are then rejected unread.
-   */
+  /// At a private node, penalizes the IP address if the call is rejected, unless a member has sent
+  /// it. A body must be read and hashed before authentication, so its cost is charged afterwards,
+  /// and later bodies are then rejected unread.
   void penalizeRejection(HttpCall call, Address claimed) {
     if (!isPrivate) {
       return;
@@ -123,7 +111,7 @@ public final class UserRateLimits {
         });
   }
 
-  /** Takes tokens from the user. The response says how many are left. */
+  /// Takes tokens from the user. The response says how many are left.
   private void charge(AuthenticatedCall call, int tokens) {
     if (isPrivate && isMember.test(call.user())) {
       OpenConnections.usedBy(call.request().connection(), call.user());

@@ -1,7 +1,5 @@
-/**
- * Authenticates HTTP requests: signature verification, per-user rate limits, replay protection and
- * one-time codes.
- */
+/// Authenticates HTTP requests: signature verification, per-user rate limits, replay protection and
+/// one-time codes.
 @NullMarked
 package dev.parley.node.http.authentication;
 

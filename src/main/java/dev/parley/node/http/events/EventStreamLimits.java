@@ -2,15 +2,13 @@ package dev.parley.node.http.events;
 
 import java.time.Duration;
 
-/**
- * Limits of event streams, for all event loops together. Immutable. In total, three quarters of the
- * connections may be streams.
- *
- * @param perUser open streams of one user, 32; above it 429
- * @param perIp open streams of one IPv4 address or IPv6 /64, 750; above it 429
- * @param heartbeat the longest silence of a stream, 30 s
- * @param stall time after which a client that reads nothing is disconnected, 30 s
- */
+/// Limits of event streams, for all event loops together. Immutable. In total, three quarters of
+/// the connections may be streams.
+///
+/// @param perUser open streams of one user, 32; above it 429
+/// @param perIp open streams of one IPv4 address or IPv6 /64, 750; above it 429
+/// @param heartbeat the longest silence of a stream, 30 s
+/// @param stall time after which a client that reads nothing is disconnected, 30 s
 public record EventStreamLimits(int perUser, int perIp, Duration heartbeat, Duration stall) {
 
   public EventStreamLimits {

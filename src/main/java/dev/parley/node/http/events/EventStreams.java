@@ -26,22 +26,22 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The event streams of one event loop, which share a listener at the store's event feed. */
+/// The event streams of one event loop, which share a listener at the store's event feed.
 public final class EventStreams {
 
-  /** The maximum number of concurrent page reads. Writing pages must not delay other clients. */
+  /// The maximum number of concurrent page reads. Writing pages must not delay other clients.
   private static final int MAX_READS = 16;
 
-  /** The maximum number of waiting streams that are tried in one pass. */
+  /// The maximum number of waiting streams that are tried in one pass.
   private static final int MAX_TRIED = 32;
 
-  /** The heartbeat interval, in ticks. */
+  /// The heartbeat interval, in ticks.
   private static final int HEARTBEAT_TICKS = 15;
 
-  /** Heartbeats are spread over this many ticks. */
+  /// Heartbeats are spread over this many ticks.
   private static final int SPREAD_TICKS = 3;
 
-  /** The minimum ticks between two {@code node} events that report only replication progress. */
+  /// The minimum ticks between two `node` events that report only replication progress.
   private static final int STATUS_TICKS = 8;
 
   private final Vertx vertx;
@@ -55,7 +55,7 @@ public final class EventStreams {
   private final long tickMs;
   private final int stallTicks;
 
-  /** How long a client may take to receive the {@code end} event. */
+  /// How long a client may take to receive the `end` event.
   private final long endTimeoutMs;
 
   private final Map<Long, ServerSentEvents> open = new HashMap<>();
@@ -63,13 +63,13 @@ public final class EventStreams {
   private final Alarm ticks;
   private final Alarm checks;
 
-  /** The streams that wait for a page of missed events. */
+  /// The streams that wait for a page of missed events.
   private final Deque<ServerSentEvents> waiting = new ArrayDeque<>();
 
-  /** Streams whose last read failed. They are retried at the next tick. */
+  /// Streams whose last read failed. They are retried at the next tick.
   private final List<ServerSentEvents> failed = new ArrayList<>();
 
-  /** The node's status, loaded lazily for the first stream. */
+  /// The node's status, loaded lazily for the first stream.
   private @Nullable NodeStatus status;
 
   private long lastNumber;
@@ -78,21 +78,17 @@ public final class EventStreams {
   private long unsent;
   private long session;
 
-  /** The sequence number of the last {@link LiveEvents} received. */
+  /// The sequence number of the last [LiveEvents] received.
   private long received;
 
-  /**
-   * The sequence number that {@link #received} must reach by the next check, or events were lost.
-   */
+  /// The sequence number that [#received] must reach by the next check, or events were lost.
   private long expected;
 
   private boolean hadEvents;
   private boolean stopped;
 
-  /**
-   * @param memoryBytes the memory of this event loop for requests and responses
-   * @param visits called with the user of each new stream
-   */
+  /// @param memoryBytes the memory of this event loop for requests and responses
+  /// @param visits called with the user of each new stream
   public EventStreams(
       Vertx vertx,
       Addresses addresses,
@@ -122,7 +118,7 @@ public final class EventStreams {
     return feed.listen(this::live);
   }
 
-  /** Ends all streams, and accepts no new ones. */
+  /// Ends all streams, and accepts no new ones.
   public void stop() {
     stopped = true;
     all().forEach(stream -> stream.end(End.STOPPING));
@@ -131,13 +127,12 @@ public final class EventStreams {
     feed.stopListening();
   }
 
-  /**
-   * Opens a stream. Throws if there are too many.
-   *
-   * @param cursor the client's last position; null to begin with the next event
-   * @param poll how long a long poll waits for an event; null for an endless stream
-   * @param lifetime after which the client must resume the stream with a new request; null for none
-   */
+  /// Opens a stream. Throws if there are too many.
+  ///
+  /// @param cursor the client's last position; null to begin with the next event
+  /// @param poll how long a long poll waits for an event; null for an endless stream
+  /// @param lifetime after which the client must resume the stream with a new request; null for
+  ///   none
   void open(
       HttpExchange exchange,
       Object ip,
@@ -182,9 +177,7 @@ public final class EventStreams {
     return metrics;
   }
 
-  /**
-   * Whether slow clients use so much memory that live events are dropped and only pages are sent.
-   */
+  /// Whether slow clients use so much memory that live events are dropped and only pages are sent.
   boolean isFull() {
     return unsent > maxUnsent;
   }
@@ -193,13 +186,13 @@ public final class EventStreams {
     unsent += bytes;
   }
 
-  /** Queues a stream for reading its next page. */
+  /// Queues a stream for reading its next page.
   void read(ServerSentEvents stream) {
     waiting.add(stream);
     serve();
   }
 
-  /** Closes a stream in the feed, and gives it a new number. */
+  /// Closes a stream in the feed, and gives it a new number.
   void renumber(ServerSentEvents stream) {
     feed.close(stream.number());
     open.remove(stream.number());
@@ -212,12 +205,12 @@ public final class EventStreams {
     quota.free(slot);
   }
 
-  /** Keeps a user present until the client has had time to send its next poll. */
+  /// Keeps a user present until the client has had time to send its next poll.
   void expectPoll(Address user) {
     quota.expectPoll(user);
   }
 
-  /** Ends a response with a final event. A slow client may not receive it. */
+  /// Ends a response with a final event. A slow client may not receive it.
   void end(StreamedResponse response, Buffer last) {
     response.end(last, vertx, endTimeoutMs);
   }
@@ -266,10 +259,8 @@ public final class EventStreams {
         });
   }
 
-  /**
-   * Reads more pages after a short pause. Without it clients would starve: an event loop handles
-   * their input only when it has no event bus messages left.
-   */
+  /// Reads more pages after a short pause. Without it clients would starve: an event loop handles
+  /// their input only when it has no event bus messages left.
   private void pauseReads() {
     if (!readsPaused) {
       readsPaused = true;
@@ -352,7 +343,7 @@ public final class EventStreams {
     expected = answer.sent();
   }
 
-  /** Resumes all streams from their cursors if the event feed has started a new session. */
+  /// Resumes all streams from their cursors if the event feed has started a new session.
   private void checkSession(long current) {
     if (current != session) {
       session = current;

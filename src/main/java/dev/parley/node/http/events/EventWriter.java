@@ -18,15 +18,15 @@ import dev.parley.protocol.signal.Signal;
 import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes events as {@code text/event-stream}: a cursor, a kind and a line of JSON. */
+/// Writes events as `text/event-stream`: a cursor, a kind and a line of JSON.
 final class EventWriter {
 
-  /** An upper bound for the JSON fields of a record, without its text and control. */
+  /// An upper bound for the JSON fields of a record, without its text and control.
   private static final int RECORD_BYTES = 1_024;
 
   private final Buffer out = Buffer.buffer();
 
-  /** Asks the client to connect again a second after the stream has ended. */
+  /// Asks the client to connect again a second after the stream has ended.
   EventWriter retry() {
     out.appendString("retry: 1000\n\n");
     return this;
@@ -36,7 +36,7 @@ final class EventWriter {
     return write(event.cursor(), event.record().domain().kind(), json(event));
   }
 
-  /** Writes an event or a typing signal. A signal has no cursor, since it cannot be replayed. */
+  /// Writes an event or a typing signal. A signal has no cursor, since it cannot be replayed.
   EventWriter delivery(Delivery delivery) {
     if (delivery.event() != null) {
       return event(delivery.event());
@@ -46,32 +46,27 @@ final class EventWriter {
     return write(Signal.KIND, json);
   }
 
-  /** Tells the client that it has received all missed events. */
+  /// Tells the client that it has received all missed events.
   EventWriter ready(String cursor, String node) {
     return write(cursor, "ready", new JsonWriter(80).object().field("node", node).end());
   }
 
-  /**
-   * Writes the node's status. It has no cursor, since every stream starts with the current status.
-   */
+  /// Writes the node's status. It has no cursor, since every stream starts with the current status.
   EventWriter node(NodeStatus status) {
     return write("node", status.toJson());
   }
 
-  /**
-   * Writes the {@code resync} event: the stream cannot be resumed, so the client must reload its
-   * state.
-   */
+  /// Writes the `resync` event: the stream cannot be resumed, so the client must reload its state.
   EventWriter resync(String cursor, Resync reason) {
     return write(cursor, "resync", reason(reason));
   }
 
-  /** The final event, with the reason why the node ends the stream. */
+  /// The final event, with the reason why the node ends the stream.
   EventWriter end(String cursor, StreamMetrics.End reason) {
     return write(cursor, "end", reason(reason));
   }
 
-  /** A heartbeat: a comment with the current cursor. It triggers no event in the client. */
+  /// A heartbeat: a comment with the current cursor. It triggers no event in the client.
   EventWriter heartbeat(String cursor) {
     out.appendString(":\n");
     id(cursor).appendString("\n");
@@ -118,11 +113,9 @@ final class EventWriter {
     return json;
   }
 
-  /**
-   * Writes the event of a read mark. It is not the record, since it lacks the signature.
-   *
-   * @param peer the other user of the dialog
-   */
+  /// Writes the event of a read mark. It is not the record, since it lacks the signature.
+  ///
+  /// @param peer the other user of the dialog
   private static void writeRead(
       JsonWriter json, ReadMark mark, ChatKind kind, @Nullable Address peer) {
     json.object().field("chat_id", mark.chat()).field("kind", kind.toString());

@@ -12,12 +12,12 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The endpoint for live events. */
+/// The endpoint for live events.
 public final class EventsApi {
 
   private static final CharSequence LAST_EVENT_ID = HttpHeaders.createOptimized("last-event-id");
 
-  /** Matches this node's cursors, and also any format that another node might use. */
+  /// Matches this node's cursors, and also any format that another node might use.
   private static final Pattern CURSOR = Pattern.compile("[A-Za-z0-9._-]{1,256}");
 
   private final ClientIp clientIp;
@@ -46,7 +46,7 @@ public final class EventsApi {
     streams.open(call.exchange(), ip, call.user(), cursor, maxMissed, poll, lifetime);
   }
 
-  /** Returns the cursor from which the client resumes its event stream; null for a new client. */
+  /// Returns the cursor from which the client resumes its event stream; null for a new client.
   private static @Nullable String cursor(AuthenticatedCall call) {
     String after = call.query().text("after");
     if (after != null) {

@@ -11,13 +11,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes live events to their streams, in order. It pauses after a number of writes, so that the
- * event loop serves other clients during a burst of messages, or a message to thousands of members.
- */
+/// Writes live events to their streams, in order. It pauses after a number of writes, so that the
+/// event loop serves other clients during a burst of messages, or a message to thousands of
+/// members.
 final class FanOut {
 
-  /** The number of writes before yielding the event loop. */
+  /// The number of writes before yielding the event loop.
   private static final int MAX_WRITES = 250;
 
   private final Vertx vertx;
@@ -25,25 +24,23 @@ final class FanOut {
   private final Deque<Batch> waiting = new ArrayDeque<>();
   @LateInit private Delivery delivery;
 
-  /** The current event, encoded lazily and once for all streams. */
+  /// The current event, encoded lazily and once for all streams.
   private @Nullable SharedChunk text;
 
   private Iterator<Long> receivers = List.<Long>of().iterator();
 
-  /** Writes since the last pause, over all batches: many small batches may arrive in a row. */
+  /// Writes since the last pause, over all batches: many small batches may arrive in a row.
   private int writes;
 
   private record Batch(Iterator<Delivery> deliveries, Runnable onWritten) {}
 
-  /**
-   * @param streams all open streams by number
-   */
+  /// @param streams all open streams by number
   FanOut(Vertx vertx, Map<Long, ServerSentEvents> streams) {
     this.vertx = vertx;
     this.streams = streams;
   }
 
-  /** Queues events for writing, after all earlier ones. */
+  /// Queues events for writing, after all earlier ones.
   void write(LiveEvents events, Runnable onWritten) {
     waiting.add(new Batch(events.deliveries().iterator(), onWritten));
     if (waiting.size() == 1) {
@@ -51,7 +48,7 @@ final class FanOut {
     }
   }
 
-  /** Whether every event was written. */
+  /// Whether every event was written.
   boolean isDone() {
     return waiting.isEmpty();
   }

@@ -16,13 +16,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The payload of the {@code node} event, which saves clients from polling {@code GET /node}.
- *
- * @param limits null until the store has responded
- * @param replicated each peer's replication watermark: the time up to which it has the same
- *     messages
- */
+/// The payload of the `node` event, which saves clients from polling `GET /node`.
+///
+/// @param limits null until the store has responded
+/// @param replicated each peer's replication watermark: the time up to which it has the same
+///   messages
 public record NodeStatus(
     String version,
     boolean catchingUp,
@@ -31,12 +29,12 @@ public record NodeStatus(
 
   private static final int MAX_PEERS = 100;
 
-  /** Whether the status has changed in more than replication progress. */
+  /// Whether the status has changed in more than replication progress.
   boolean isUrgentAfter(NodeStatus earlier) {
     return catchingUp != earlier.catchingUp || !Objects.equals(limits, earlier.limits);
   }
 
-  /** Whether the status is likely to change even while no record arrives. */
+  /// Whether the status is likely to change even while no record arrives.
   boolean dependsOnPeers() {
     return catchingUp || !replicated.isEmpty();
   }
@@ -53,7 +51,7 @@ public record NodeStatus(
     return json.endArray().end();
   }
 
-  /** Loads the node's status, and caches it for a second. Confined to one Vert.x context. */
+  /// Loads the node's status, and caches it for a second. Confined to one Vert.x context.
   public static final class Source {
     private final NodeDescription node;
     private final P2pClient network;
@@ -73,7 +71,7 @@ public record NodeStatus(
       return node.id().toString();
     }
 
-    /** Returns the node's status. The future never fails. */
+    /// Returns the node's status. The future never fails.
     Future<NodeStatus> latest() {
       Future<NetworkState> state = network.state();
       Future<StoreCondition.Limits> kept = limits.latest();
@@ -87,10 +85,8 @@ public record NodeStatus(
                   replicated(state.result(), Hlc.physicalMs(newest.result()))));
     }
 
-    /**
-     * Returns each peer's replication watermark, capped at the newest message so that it is stable
-     * while nobody writes.
-     */
+    /// Returns each peer's replication watermark, capped at the newest message so that it is stable
+    /// while nobody writes.
     private static List<Long> replicated(NetworkState state, long newestMs) {
       return state.peers().stream()
           .flatMap(peer -> peer.domains().stream())

@@ -19,25 +19,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The server-sent events (SSE) stream of one client, which is the last hop of a message.
- *
- * <p>The stream first replays missed events page by page, then switches to live events. Under
- * backpressure it drops live events, and resumes the replay from its cursor once the client has
- * caught up. Confined to one event loop.
- *
- * <p>A long poll is a stream that ends as soon as it has something to deliver, since a buffering
- * proxy forwards a response only when it is complete.
- *
- * <p>Only this class ends the response. The loops that serve many streams write to each inside
- * {@link #run}, so that one stream's failure harms no other.
- */
+/// The server-sent events (SSE) stream of one client, which is the last hop of a message.
+///
+/// The stream first replays missed events page by page, then switches to live events. Under
+/// backpressure it drops live events, and resumes the replay from its cursor once the client has
+/// caught up. Confined to one event loop.
+///
+/// A long poll is a stream that ends as soon as it has something to deliver, since a buffering
+/// proxy forwards a response only when it is complete.
+///
+/// Only this class ends the response. The loops that serve many streams write to each inside
+/// [#run], so that one stream's failure harms no other.
 final class ServerSentEvents {
 
   private enum State {
-    /** The stream waits for a page of missed events. */
+    /// The stream waits for a page of missed events.
     READING,
-    /** Waits until the client has received the written data, then reads the next page. */
+    /// Waits until the client has received the written data, then reads the next page.
     DRAINING,
     LIVE,
     ENDED
@@ -50,7 +48,7 @@ final class ServerSentEvents {
   private static final CharSequence BUFFERING = HttpHeaders.createOptimized("x-accel-buffering");
   private static final CharSequence NO = HttpHeaders.createOptimized("no");
 
-  /** How long a poll stays open after an event, so that a burst needs only one response. */
+  /// How long a poll stays open after an event, so that a burst needs only one response.
   private static final long POLL_LINGER_MS = 10;
 
   private final EventStreams streams;
@@ -64,26 +62,24 @@ final class ServerSentEvents {
   private MemoryBudget.@Nullable Lease memory;
   @LateInit private StreamQuota.Slot slot;
 
-  /** Whether the client has been sent the {@code ready} event: it has missed nothing. */
+  /// Whether the client has been sent the `ready` event: it has missed nothing.
   private boolean ready;
 
-  /** The node status last sent to the client. */
+  /// The node status last sent to the client.
   @LateInit private NodeStatus lastStatus;
 
   private int ticksSinceStatus;
 
-  /** Ends a long poll; null for an endless stream. */
+  /// Ends a long poll; null for an endless stream.
   private @Nullable Alarm pollEnd;
 
-  /** Ends the stream after its lifetime; null if that is unlimited. */
+  /// Ends the stream after its lifetime; null if that is unlimited.
   private @Nullable Alarm expiry;
 
-  /** Whether the poll ends once the client has received what was written. */
+  /// Whether the poll ends once the client has received what was written.
   private boolean isPollFinished;
 
-  /**
-   * @param cursor the client's last position; null to begin with the next event
-   */
+  /// @param cursor the client's last position; null to begin with the next event
   ServerSentEvents(
       EventStreams streams,
       HttpExchange exchange,
@@ -98,7 +94,7 @@ final class ServerSentEvents {
     this.maxMissed = maxMissed;
   }
 
-  /** Prepares a response to {@code GET /events}. */
+  /// Prepares a response to `GET /events`.
   static void putHeaders(HttpServerResponse response) {
     response.putHeader(HttpHeaders.CONTENT_TYPE, CONTENT_TYPE);
     response.putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
@@ -117,7 +113,7 @@ final class ServerSentEvents {
     return cursor;
   }
 
-  /** The id of this stream in the event feed. */
+  /// The id of this stream in the event feed.
   long number() {
     return number;
   }
@@ -130,19 +126,19 @@ final class ServerSentEvents {
     slot = taken;
   }
 
-  /** Makes this stream a long poll. The alarm must call {@link #finishPoll}. */
+  /// Makes this stream a long poll. The alarm must call [#finishPoll].
   void poll(Alarm end, Duration timeout) {
     pollEnd = end;
     end.within(timeout.toMillis());
   }
 
-  /** Limits how long the stream stays open. The alarm must call {@link #expire}. */
+  /// Limits how long the stream stays open. The alarm must call [#expire].
   void limitLifetime(Alarm end, Duration lifetime) {
     expiry = end;
     end.within(lifetime.toMillis());
   }
 
-  /** Runs a step of this stream. If the step throws, that is logged, and the stream is aborted. */
+  /// Runs a step of this stream. If the step throws, that is logged, and the stream is aborted.
   void run(Runnable step) {
     try {
       step.run();
@@ -179,13 +175,13 @@ final class ServerSentEvents {
     return state == State.LIVE;
   }
 
-  /** Reserves memory for a page; false if none is free. */
+  /// Reserves memory for a page; false if none is free.
   boolean takeMemory() {
     memory = memory == null ? exchange.memory().again() : memory;
     return memory != null;
   }
 
-  /** Handles a failed read of the feed. A new client gets an error; others wait for a retry. */
+  /// Handles a failed read of the feed. A new client gets an error; others wait for a retry.
   void failed(Throwable failure) {
     if (!response.hasBegun()) {
       leave();
@@ -197,7 +193,7 @@ final class ServerSentEvents {
     }
   }
 
-  /** Writes a page of missed events. */
+  /// Writes a page of missed events.
   void page(EventPage page) {
     if (exchange.isAnsweredByApplication()) {
       closed();
@@ -232,7 +228,7 @@ final class ServerSentEvents {
     continueIfTaken();
   }
 
-  /** Writes a live event. If the client is slow, drops it; it is sent later as part of a page. */
+  /// Writes a live event. If the client is slow, drops it; it is sent later as part of a page.
   void live(String newCursor, SharedChunk text) {
     if (!response.isFlushed() || streams.isFull()) {
       readAgain();
@@ -244,7 +240,7 @@ final class ServerSentEvents {
     finishPollSoon();
   }
 
-  /** Writes a typing signal, or drops it under backpressure. */
+  /// Writes a typing signal, or drops it under backpressure.
   void signal(SharedChunk text) {
     if (response.isFlushed() && !streams.isFull()) {
       streams.metrics().sent(1);
@@ -253,24 +249,22 @@ final class ServerSentEvents {
     }
   }
 
-  /** Advances the cursor: the client has missed nothing up to this position. */
+  /// Advances the cursor: the client has missed nothing up to this position.
   void reached(String newCursor) {
     cursor = newCursor;
   }
 
-  /** Switches from live events back to pages, starting after the last written event. */
+  /// Switches from live events back to pages, starting after the last written event.
   void readAgain() {
     streams.renumber(this);
     state = State.DRAINING;
     continueIfTaken();
   }
 
-  /**
-   * Sends a heartbeat on an idle stream, or disconnects a stalled client.
-   *
-   * @param maxQuiet ticks without a write until a heartbeat is sent
-   * @param maxStalled ticks without progress until the client is disconnected
-   */
+  /// Sends a heartbeat on an idle stream, or disconnects a stalled client.
+  ///
+  /// @param maxQuiet ticks without a write until a heartbeat is sent
+  /// @param maxStalled ticks without progress until the client is disconnected
   void tick(int maxQuiet, int maxStalled) {
     if (state == State.ENDED) {
       return;
@@ -282,11 +276,9 @@ final class ServerSentEvents {
     }
   }
 
-  /**
-   * Counts a tick, and tells the client if the state of the node has changed.
-   *
-   * @param minTicks between two such events, unless the change is urgent
-   */
+  /// Counts a tick, and tells the client if the state of the node has changed.
+  ///
+  /// @param minTicks between two such events, unless the change is urgent
   void sendStatus(@Nullable NodeStatus status, int minTicks) {
     ticksSinceStatus = Math.min(ticksSinceStatus + 1, minTicks);
     if (isLive()
@@ -300,7 +292,7 @@ final class ServerSentEvents {
     }
   }
 
-  /** Called when the client has disconnected. */
+  /// Called when the client has disconnected.
   void closed() {
     if (state != State.ENDED) {
       leave();
@@ -309,7 +301,7 @@ final class ServerSentEvents {
     }
   }
 
-  /** Ends the stream without an {@code end} event, so that the client simply resumes it. */
+  /// Ends the stream without an `end` event, so that the client simply resumes it.
   void expire() {
     leave();
     if (response.hasBegun()) {
@@ -319,7 +311,7 @@ final class ServerSentEvents {
     }
   }
 
-  /** Ends the stream with an {@code end} event. A slow client may not receive it. Never throws. */
+  /// Ends the stream with an `end` event. A slow client may not receive it. Never throws.
   void end(End reason) {
     if (state != State.ENDED) {
       run(() -> sendEnd(reason));

@@ -10,19 +10,19 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Metrics of event streams, shared by all event loops. */
+/// Metrics of event streams, shared by all event loops.
 public final class StreamMetrics {
 
-  /** Why the node ends a stream. */
+  /// Why the node ends a stream.
   enum End {
     SLOW,
     STOPPING,
     LIMIT,
     REMOVED,
-    /** The regular end of a long poll. */
+    /// The regular end of a long poll.
     POLL;
 
-    /** Returns the name used in JSON. */
+    /// Returns the name used in JSON.
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);

@@ -9,11 +9,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 
-/**
- * An event stream without events, which reveals a proxy that buffers: its first line then arrives
- * only when it ends. It needs no signature, because whoever tests a URL cannot trust it yet.
- * Confined to one event loop.
- */
+/// An event stream without events, which reveals a proxy that buffers: its first line then arrives
+/// only when it ends. It needs no signature, because whoever tests a URL cannot trust it yet.
+/// Confined to one event loop.
 public final class StreamProbe {
 
   private static final long DURATION_MS = 10_000;

@@ -14,14 +14,12 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/**
- * Limits the open event streams of all event loops together: per user, per IP address and in total.
- * At the total limit, a new stream of an IP address with few streams evicts the oldest stream of
- * the IP address with the most.
- */
+/// Limits the open event streams of all event loops together: per user, per IP address and in
+/// total. At the total limit, a new stream of an IP address with few streams evicts the oldest
+/// stream of the IP address with the most.
 public final class StreamQuota {
 
-  /** How long a user counts as present after a long poll, while the next one is on its way. */
+  /// How long a user counts as present after a long poll, while the next one is on its way.
   static final Duration POLL_GAP = Duration.ofSeconds(5);
 
   private final LongSupplier nanos;
@@ -31,12 +29,12 @@ public final class StreamQuota {
   private final Map<Address, Integer> users = new HashMap<>();
   private final Map<Object, Set<Slot>> ips = new HashMap<>();
 
-  /** When each user's last poll ended. If it is full, the least recently used entry is dropped. */
+  /// When each user's last poll ended. If it is full, the least recently used entry is dropped.
   private final Map<Address, Long> polled;
 
   private int size;
 
-  /** The slot of one stream in the quota. */
+  /// The slot of one stream in the quota.
   static final class Slot {
 
     private final Object ip;
@@ -50,9 +48,7 @@ public final class StreamQuota {
     }
   }
 
-  /**
-   * @param nanos a monotonic clock
-   */
+  /// @param nanos a monotonic clock
   public StreamQuota(EventStreamLimits limits, int connections, LongSupplier nanos) {
     this.nanos = nanos;
     this.perUser = limits.perUser();
@@ -61,16 +57,14 @@ public final class StreamQuota {
     this.polled = new BoundedMap<>(max);
   }
 
-  /** Returns how many of the connections may be streams. The others stay free for requests. */
+  /// Returns how many of the connections may be streams. The others stay free for requests.
   public static int maxStreams(int connections) {
     return Math.max(1, connections / 4 * 3);
   }
 
-  /**
-   * Takes a slot. Throws if none is free.
-   *
-   * @param onLoss run on any thread if another stream evicts this one, or its user is removed
-   */
+  /// Takes a slot. Throws if none is free.
+  ///
+  /// @param onLoss run on any thread if another stream evicts this one, or its user is removed
   Slot take(Object ip, Address user, Consumer<End> onLoss) {
     Slot slot = new Slot(ip, user, onLoss);
     Slot lost = null;
@@ -100,7 +94,7 @@ public final class StreamQuota {
     return slot;
   }
 
-  /** Frees a slot. A second call does nothing. */
+  /// Frees a slot. A second call does nothing.
   synchronized void free(Slot slot) {
     Set<Slot> same = ips.get(slot.ip);
     if (same == null || !same.remove(slot)) {
@@ -113,24 +107,24 @@ public final class StreamQuota {
     users.computeIfPresent(slot.user, (_, count) -> count == 1 ? null : count - 1);
   }
 
-  /** Records that a user's poll ends regularly, so that another will follow. */
+  /// Records that a user's poll ends regularly, so that another will follow.
   synchronized void expectPoll(Address user) {
     polled.put(user, nanos.getAsLong());
   }
 
-  /** Whether a user has a stream open, or is between two polls. */
+  /// Whether a user has a stream open, or is between two polls.
   public synchronized boolean has(Address user) {
     Long ended = polled.get(user);
     return users.containsKey(user)
         || ended != null && nanos.getAsLong() - ended < POLL_GAP.toNanos();
   }
 
-  /** The users who have a stream open. */
+  /// The users who have a stream open.
   public synchronized List<Address> users() {
     return List.copyOf(users.keySet());
   }
 
-  /** Ends the streams of users who may no longer use the node. */
+  /// Ends the streams of users who may no longer use the node.
   public void endAll(Predicate<Address> isRemoved) {
     List<Slot> lost;
     synchronized (this) {
@@ -148,7 +142,7 @@ public final class StreamQuota {
     return size;
   }
 
-  /** The streams of the IP address that has the most, oldest first. */
+  /// The streams of the IP address that has the most, oldest first.
   private Set<Slot> most() {
     Set<Slot> most = Set.of();
     for (Set<Slot> same : ips.values()) {

@@ -14,10 +14,10 @@ import io.vertx.core.http.HttpHeaders;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A long-lived streamed response, with backpressure. */
+/// A long-lived streamed response, with backpressure.
 final class StreamedResponse {
 
-  /** Long texts are written in pieces, so that the progress of a slow client can be seen. */
+  /// Long texts are written in pieces, so that the progress of a slow client can be seen.
   private static final int PIECE_BYTES = 16 * 1024;
 
   private final HttpExchange exchange;
@@ -30,23 +30,21 @@ final class StreamedResponse {
   private int quietTicks;
   private int stalledTicks;
 
-  /**
-   * @param unsentBytes called with the size of a piece that could not be sent at once, and with the
-   *     negative size when it has been sent
-   * @param onProgress run when the client has received a part of the unsent data
-   */
+  /// @param unsentBytes called with the size of a piece that could not be sent at once, and with
+  ///   the negative size when it has been sent
+  /// @param onProgress run when the client has received a part of the unsent data
   StreamedResponse(HttpExchange exchange, LongConsumer unsentBytes, Runnable onProgress) {
     this.exchange = exchange;
     this.unsentBytes = unsentBytes;
     this.onProgress = onProgress;
   }
 
-  /** Whether the response has started, so that an error status can no longer be sent. */
+  /// Whether the response has started, so that an error status can no longer be sent.
   boolean hasBegun() {
     return begun;
   }
 
-  /** Begins the response, whose headers are set. */
+  /// Begins the response, whose headers are set.
   void begin() {
     begun = true;
     exchange.begin(200);
@@ -63,7 +61,7 @@ final class StreamedResponse {
     }
   }
 
-  /** Whether all written data has been sent to the client. */
+  /// Whether all written data has been sent to the client.
   boolean isFlushed() {
     return unsent == 0;
   }
@@ -79,11 +77,9 @@ final class StreamedResponse {
     }
   }
 
-  /**
-   * Writes straight to the socket, past Vert.x and the HTTP encoder. The head must have been sent,
-   * and {@link #isFlushed} must be true, or this would overtake earlier data. With HTTP/2, and on
-   * the server of an application, it is a normal write.
-   */
+  /// Writes straight to the socket, past Vert.x and the HTTP encoder. The head must have been sent,
+  /// and [#isFlushed] must be true, or this would overtake earlier data. With HTTP/2, and on the
+  /// server of an application, it is a normal write.
   void write(SharedChunk chunk) {
     if (socket == null) {
       write(chunk.text());
@@ -113,21 +109,19 @@ final class StreamedResponse {
     onProgress.run();
   }
 
-  /** Counts a tick, and returns whether nothing was written for this many ticks. */
+  /// Counts a tick, and returns whether nothing was written for this many ticks.
   boolean isQuiet(int ticks) {
     return begun && isFlushed() && ++quietTicks >= ticks;
   }
 
-  /** Counts a tick, and returns whether the client has received nothing for this many ticks. */
+  /// Counts a tick, and returns whether the client has received nothing for this many ticks.
   boolean isStalled(int ticks) {
     return !isFlushed() && ++stalledTicks >= ticks;
   }
 
-  /**
-   * Ends the response. Also closes the connection if its input was dropped.
-   *
-   * @param timeoutMs how long the client may take to receive the last data
-   */
+  /// Ends the response. Also closes the connection if its input was dropped.
+  ///
+  /// @param timeoutMs how long the client may take to receive the last data
   void end(Buffer last, Vertx vertx, long timeoutMs) {
     Future<Void> sent = exchange.endStream(last);
     if (!sent.isComplete()) {

@@ -1,4 +1,4 @@
-/** Streams live events to clients as server-sent events (SSE), with backpressure. */
+/// Streams live events to clients as server-sent events (SSE), with backpressure.
 @NullMarked
 package dev.parley.node.http.events;
 

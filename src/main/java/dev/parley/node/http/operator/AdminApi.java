@@ -19,7 +19,7 @@ import io.vertx.core.http.HttpHeaders;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
-/** Endpoints for operators: the state of the node, the one-time code, store and log. */
+/// Endpoints for operators: the state of the node, the one-time code, store and log.
 public final class AdminApi {
 
   private final Vertx vertx;

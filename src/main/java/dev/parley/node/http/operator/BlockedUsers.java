@@ -17,10 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The users whom an operator has blocked at this node. They are kept in a file, one address per
- * line. Thread-safe.
- */
+/// The users whom an operator has blocked at this node. They are kept in a file, one address per
+/// line. Thread-safe.
 public final class BlockedUsers {
 
   static final int MAX_USERS = 10_000;
@@ -35,11 +33,9 @@ public final class BlockedUsers {
     this.users = users;
   }
 
-  /**
-   * Reads the file, if there is one, and skips damaged lines. Blocks on disk I/O.
-   *
-   * @param file null to keep the users in memory only
-   */
+  /// Reads the file, if there is one, and skips damaged lines. Blocks on disk I/O.
+  ///
+  /// @param file null to keep the users in memory only
   public static BlockedUsers load(@Nullable Path file) {
     Set<Address> users = new HashSet<>();
     if (file != null && Files.exists(file)) {
@@ -68,11 +64,9 @@ public final class BlockedUsers {
     return users.stream().sorted().toList();
   }
 
-  /**
-   * Blocks or unblocks a user. Blocks on disk I/O; if that fails, nothing changes.
-   *
-   * @return false if the list is full
-   */
+  /// Blocks or unblocks a user. Blocks on disk I/O; if that fails, nothing changes.
+  ///
+  /// @return false if the list is full
   synchronized boolean set(Address user, boolean blocked) throws IOException {
     Set<Address> changed = new HashSet<>(users);
     if (!(blocked ? changed.add(user) : changed.remove(user))) {

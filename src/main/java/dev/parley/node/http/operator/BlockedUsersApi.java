@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Endpoints for operators: blocking users at a node that is not private. */
+/// Endpoints for operators: blocking users at a node that is not private.
 public final class BlockedUsersApi {
 
   private final Vertx vertx;
@@ -26,10 +26,8 @@ public final class BlockedUsersApi {
   private final OperatorAccess access;
   private final Consumer<Address> disconnect;
 
-  /**
-   * @param blocked null at a private node, where the roster decides
-   * @param disconnect ends the streams and push subscriptions of a user
-   */
+  /// @param blocked null at a private node, where the roster decides
+  /// @param disconnect ends the streams and push subscriptions of a user
   public BlockedUsersApi(
       Vertx vertx,
       @Nullable BlockedUsers blocked,

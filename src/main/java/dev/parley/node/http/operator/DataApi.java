@@ -26,13 +26,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * The endpoints by which {@code parley export}, {@code import} and {@code compact} use a running
- * node.
- */
+/// The endpoints by which `parley export`, `import` and `compact` use a running node.
 public final class DataApi {
 
-  /** The maximum number of records per request. */
+  /// The maximum number of records per request.
   public static final int MAX_RECORDS = 512;
 
   private static final String RECORDS = "records";
@@ -84,7 +81,7 @@ public final class DataApi {
         });
   }
 
-  /** Imports records. The call is idempotent, so it needs no replay protection. */
+  /// Imports records. The call is idempotent, so it needs no replay protection.
   private void importRecords(AuthenticatedCall call) {
     if (!access.admitsMachine(call)) {
       return;
@@ -113,7 +110,7 @@ public final class DataApi {
     }
   }
 
-  /** An entry of a list of records is the record's kind, a colon, and its CBOR in base64. */
+  /// An entry of a list of records is the record's kind, a colon, and its CBOR in base64.
   public static String encode(SignedRecord record) {
     return record.domain().kind()
         + ":"

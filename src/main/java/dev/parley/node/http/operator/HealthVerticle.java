@@ -26,20 +26,20 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks the node's health every ten seconds, and reports its problems to operators. */
+/// Checks the node's health every ten seconds, and reports its problems to operators.
 public final class HealthVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(HealthVerticle.class);
 
-  /** The event bus request for the health overview as JSON. */
+  /// The event bus request for the health overview as JSON.
   static final String OVERVIEW = "overview";
 
-  /** The event bus request for the diagnostic text of a bug report. */
+  /// The event bus request for the diagnostic text of a bug report.
   static final String REPORT = "report";
 
   static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true);
 
-  /** A failure code that is not the ordinal of a refusal, so the failure is logged as a bug. */
+  /// A failure code that is not the ordinal of a refusal, so the failure is logged as a bug.
   private static final int NO_REFUSAL = -1;
 
   private static final long PERIOD_MS = 10_000;
@@ -108,7 +108,7 @@ public final class HealthVerticle extends VerticleBase {
     }
   }
 
-  /** Waits for the worker, which could not deliver its result to a closed event loop. */
+  /// Waits for the worker, which could not deliver its result to a closed event loop.
   @Override
   public Future<?> stop() {
     stopped = true;
@@ -136,7 +136,7 @@ public final class HealthVerticle extends VerticleBase {
                     now.store(), now.files(), now.condition(), now.recovery(), now.network()))));
   }
 
-  /** The latest health state, refreshed if it is older than a second. */
+  /// The latest health state, refreshed if it is older than a second.
   private Future<HealthMonitor> latest() {
     boolean fresh = monitor.now() != null && clock.millis() - monitor.now().nowMs() < FRESH_MS;
     return fresh ? Future.succeededFuture(monitor) : refresh();

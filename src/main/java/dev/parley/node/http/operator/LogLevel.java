@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;
 
-/** Changes the log level temporarily. Thread-safe. */
+/// Changes the log level temporarily. Thread-safe.
 public final class LogLevel {
 
   private final Vertx vertx;
@@ -14,21 +14,19 @@ public final class LogLevel {
   private long timer = -1;
   private long untilMs;
 
-  /**
-   * @param control null if the level cannot be changed
-   */
+  /// @param control null if the level cannot be changed
   public LogLevel(Vertx vertx, @Nullable LogControl control) {
     this.vertx = vertx;
     this.control = control;
     this.usual = control == null ? null : control.level();
   }
 
-  /** The current level; null if it cannot be changed. */
+  /// The current level; null if it cannot be changed.
   @Nullable String level() {
     return control == null ? null : control.level();
   }
 
-  /** When the normal level is restored; 0 if the level is not changed. */
+  /// When the normal level is restored; 0 if the level is not changed.
   synchronized long untilMs() {
     return untilMs;
   }
@@ -42,7 +40,7 @@ public final class LogLevel {
     timer = vertx.setTimer(durationMs, _ -> restore());
   }
 
-  /** Restores the normal level. Also called when the node stops. */
+  /// Restores the normal level. Also called when the node stops.
   public synchronized void restore() {
     if (timer >= 0) {
       vertx.cancelTimer(timer);

@@ -4,7 +4,7 @@ import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.protocol.codec.JsonReader;
 
-/** The body of a request for a temporary log level. */
+/// The body of a request for a temporary log level.
 record LogLevelBody(String level, long minutes) {
 
   private static final int MAX_MINUTES = 60;

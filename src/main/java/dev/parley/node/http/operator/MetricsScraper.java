@@ -16,7 +16,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
-/** Writes all metrics of a node as text for Prometheus. */
+/// Writes all metrics of a node as text for Prometheus.
 public final class MetricsScraper {
 
   static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
@@ -43,12 +43,10 @@ public final class MetricsScraper {
     this.files = new FileMetrics(registry);
   }
 
-  /**
-   * Renders all metrics in the Prometheus text format. Call it on a worker thread.
-   *
-   * @param stats null if the store does not respond
-   * @param recovery null if the store does not respond
-   */
+  /// Renders all metrics in the Prometheus text format. Call it on a worker thread.
+  ///
+  /// @param stats null if the store does not respond
+  /// @param recovery null if the store does not respond
   public synchronized String scrape(
       @Nullable StoreStats stats,
       FileStats ofFiles,
@@ -59,7 +57,7 @@ public final class MetricsScraper {
     return registry.scrape(CONTENT_TYPE);
   }
 
-  /** Refreshes the gauges without a scrape, for a host's registry. Call it on a worker thread. */
+  /// Refreshes the gauges without a scrape, for a host's registry. Call it on a worker thread.
   public synchronized void update(Observation now) {
     update(now.store(), now.files(), now.condition(), now.recovery(), now.network());
   }

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Endpoints for monitoring: health and metrics. */
+/// Endpoints for monitoring: health and metrics.
 public final class MonitoringApi {
 
   private static final int MAX_FILE_QUERIES = 100;
@@ -42,9 +42,7 @@ public final class MonitoringApi {
   private final FilesClient files;
   private final BooleanSupplier serves;
 
-  /**
-   * @param serves whether the node is ready for client traffic
-   */
+  /// @param serves whether the node is ready for client traffic
   public MonitoringApi(
       Vertx vertx,
       NodeDescription node,
@@ -61,18 +59,16 @@ public final class MonitoringApi {
     this.serves = serves;
   }
 
-  /** Adds the endpoints to the listener that the operator has opened for monitoring. */
+  /// Adds the endpoints to the listener that the operator has opened for monitoring.
   public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
     actions.put(Endpoint.LIVE, MonitoringApi::live);
     actions.put(Endpoint.READY, call -> ready(call, true, true));
     actions.put(Endpoint.METRICS, this::metrics);
   }
 
-  /**
-   * The API's port has no metrics: a node cannot tell whether a proxy publishes this port.
-   *
-   * @param isPrivate whether only a signed request gets more than UP or DOWN
-   */
+  /// The API's port has no metrics: a node cannot tell whether a proxy publishes this port.
+  ///
+  /// @param isPrivate whether only a signed request gets more than UP or DOWN
   public void addToPublicPort(Handlers handlers, boolean isPrivate, boolean showPeers) {
     handlers.onRequest(Endpoint.READY, call -> ready(call, true, showPeers));
     Map<Endpoint, Consumer<HttpCall>> actions = handlers.anonymous();
@@ -90,9 +86,7 @@ public final class MonitoringApi {
     call.answer(200, status(true).end());
   }
 
-  /**
-   * Serves the readiness probe. Without a load balancer, a node is ready even while it catches up.
-   */
+  /// Serves the readiness probe. Without a load balancer, a node is ready even while it catches up.
   private void ready(HttpCall call, boolean withDetails, boolean withPeers) {
     Future<NetworkState> networkState = network.state();
     reader

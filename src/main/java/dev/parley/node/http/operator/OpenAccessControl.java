@@ -7,7 +7,7 @@ import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.WriteLimit;
 import dev.parley.protocol.Address;
 
-/** Access control for a local or open node: admits every user whom no operator has blocked. */
+/// Access control for a local or open node: admits every user whom no operator has blocked.
 public final class OpenAccessControl implements AccessControl {
 
   private final BlockedUsers blocked;

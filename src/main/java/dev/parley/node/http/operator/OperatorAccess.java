@@ -7,7 +7,7 @@ import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.codec.JsonWriter;
 import java.time.InstantSource;
 
-/** Access control for the operator endpoints. */
+/// Access control for the operator endpoints.
 public final class OperatorAccess {
 
   private final Operators operators;
@@ -20,7 +20,7 @@ public final class OperatorAccess {
     this.clock = clock;
   }
 
-  /** Like {@link #admits}, with replay protection: for requests that change something. */
+  /// Like [#admits], with replay protection: for requests that change something.
   boolean admitsOnce(AuthenticatedCall call) {
     if (!admits(call)) {
       return false;
@@ -29,9 +29,7 @@ public final class OperatorAccess {
     return true;
   }
 
-  /**
-   * Like {@link #admits}, but requires the operator key of the commands on the node's own machine.
-   */
+  /// Like [#admits], but requires the operator key of the commands on the node's own machine.
   public boolean admitsMachine(AuthenticatedCall call) {
     if (!admits(call)) {
       return false;
@@ -46,7 +44,7 @@ public final class OperatorAccess {
     return false;
   }
 
-  /** Whether the caller is an operator; otherwise responds with the error. */
+  /// Whether the caller is an operator; otherwise responds with the error.
   boolean admits(AuthenticatedCall call) {
     call.validateQuery();
     if (call.exchange().isOfOperator() || operators.contains(call.user())) {

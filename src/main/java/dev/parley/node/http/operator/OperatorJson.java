@@ -19,7 +19,7 @@ import java.math.BigDecimal;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the state of the node for its operators. */
+/// Writes the state of the node for its operators.
 final class OperatorJson {
 
   private static final int MAX_PEERS = 100;
@@ -192,7 +192,7 @@ final class OperatorJson {
     json.endArray().end();
   }
 
-  /** Writes a time; 0 is written as null. */
+  /// Writes a time; 0 is written as null.
   private JsonWriter time(String name, long ms) {
     return optional(name, ms == 0 ? null : ms);
   }

@@ -12,10 +12,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * A text for a bug report: the problems, the peers and the metrics. It is anonymized: users, peers,
- * addresses and directories are replaced.
- */
+/// A text for a bug report: the problems, the peers and the metrics. It is anonymized: users,
+/// peers, addresses and directories are replaced.
 final class OperatorReport {
 
   private static final Pattern USER = Pattern.compile("0x[0-9a-fA-F]{8,}");
@@ -28,7 +26,7 @@ final class OperatorReport {
   private final Map<String, String> peers = new LinkedHashMap<>();
   private final StringBuilder text = new StringBuilder(16_384);
 
-  /** Collects everything except the metrics. */
+  /// Collects everything except the metrics.
   OperatorReport(String version, HealthMonitor seen, long startedMs) {
     long now = seen.now().nowMs();
     line("Parley " + version + ", Java " + Runtime.version());
@@ -74,7 +72,7 @@ final class OperatorReport {
     text.append(line).append('\n');
   }
 
-  /** Adds the metrics that are not zero, and returns the whole text. */
+  /// Adds the metrics that are not zero, and returns the whole text.
   String with(String metrics) {
     line(
         metrics

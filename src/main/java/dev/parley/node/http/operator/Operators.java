@@ -24,20 +24,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The operators that the node knows by itself, and the one-time code that appoints the first one. A
- * private node has no code: access control lets the admins of the network in as operators.
- * Thread-safe.
- */
+/// The operators that the node knows by itself, and the one-time code that appoints the first one.
+/// A private node has no code: access control lets the admins of the network in as operators.
+/// Thread-safe.
 public final class Operators {
 
-  /** The limit on wrong one-time codes per IP address, until the node restarts. */
+  /// The limit on wrong one-time codes per IP address, until the node restarts.
   static final int MAX_ATTEMPTS = 10;
 
-  /**
-   * The limit on wrong one-time codes from all IP addresses, which keeps the chance of guessing at
-   * about 1 in 10^14.
-   */
+  /// The limit on wrong one-time codes from all IP addresses, which keeps the chance of guessing at
+  /// about 1 in 10^14.
   static final int MAX_ATTEMPTS_OF_ALL = 10_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(Operators.class);
@@ -55,7 +51,7 @@ public final class Operators {
     operators.addAll(options.named());
   }
 
-  /** Loads the saved operator, or creates a code if there is none. Blocks on disk I/O. */
+  /// Loads the saved operator, or creates a code if there is none. Blocks on disk I/O.
   public static Operators load(OperatorOptions options) {
     Operators loaded = new Operators(options);
     if (options.named().isEmpty() && options.file() != null) {
@@ -71,7 +67,7 @@ public final class Operators {
     return loaded;
   }
 
-  /** Reads the operator file. As long as it exists, even if damaged, no new code is created. */
+  /// Reads the operator file. As long as it exists, even if damaged, no new code is created.
   private static List<Address> read(Path file) {
     try {
       String text = new String(SecretFile.read(file, MAX_FILE_BYTES), StandardCharsets.UTF_8);
@@ -90,30 +86,28 @@ public final class Operators {
     return operators.contains(user);
   }
 
-  /** Whether a request names an operator, and is signed for this node and not for a sibling. */
+  /// Whether a request names an operator, and is signed for this node and not for a sibling.
   public boolean contains(Credentials request) {
     return !request.isForSibling() && contains(request.user());
   }
 
-  /** Whether this is the key that commands derive from the node's data directory. */
+  /// Whether this is the key that commands derive from the node's data directory.
   public boolean isMachine(Address user) {
     return user.equals(options.machine());
   }
 
-  /** The one-time code; null if there already is an operator. */
+  /// The one-time code; null if there already is an operator.
   public synchronized @Nullable String code() {
     return code == null ? null : code.toString();
   }
 
-  /** Whether the one-time operator code can still be redeemed. */
+  /// Whether the one-time operator code can still be redeemed.
   synchronized boolean isOpen() {
     return code != null && attemptsOfAll < MAX_ATTEMPTS_OF_ALL;
   }
 
-  /**
-   * Consumes the code, so that nobody else can use it. Throws if it is wrong. {@link #save} or
-   * {@link #giveBack} must follow.
-   */
+  /// Consumes the code, so that nobody else can use it. Throws if it is wrong. [#save] or
+  /// [#giveBack] must follow.
   synchronized OneTimeCode redeem(String entered, Object ip) {
     if (code == null) {
       throw taken();
@@ -142,7 +136,7 @@ public final class Operators {
     return redeemed;
   }
 
-  /** Makes a user the operator permanently. Blocks on disk I/O, without a lock. */
+  /// Makes a user the operator permanently. Blocks on disk I/O, without a lock.
   void save(Address user) throws IOException {
     SecretFile.create(
         requireNonNull(options.file()), (user + "\n").getBytes(StandardCharsets.UTF_8));
@@ -152,7 +146,7 @@ public final class Operators {
     LOG.info("{} has entered the code and is the operator now", user);
   }
 
-  /** Makes the code valid again, after saving the operator has failed. */
+  /// Makes the code valid again, after saving the operator has failed.
   synchronized void giveBack(OneTimeCode redeemed) {
     code = redeemed;
   }

@@ -18,10 +18,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Endpoints for operators: adding and blocking peers. */
+/// Endpoints for operators: adding and blocking peers.
 public final class PeerAdminApi {
 
-  /** An event-bus timeout longer than that of a dial. */
+  /// An event-bus timeout longer than that of a dial.
   private static final DeliveryOptions LONG_TIMEOUT = new DeliveryOptions().setSendTimeout(25_000);
 
   private final Vertx vertx;
@@ -41,9 +41,7 @@ public final class PeerAdminApi {
     handlers.onRequest(Endpoint.UNBLOCK, change(null, PeerCommand.Unblock::new));
   }
 
-  /**
-   * @param field the field of the body that names the peer; null if the path does
-   */
+  /// @param field the field of the body that names the peer; null if the path does
   private Consumer<AuthenticatedCall> change(
       @Nullable String field, Function<String, PeerCommand> command) {
     return call -> {

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Shows admins and operators who stores how much, and admins the groups that nobody uses. */
+/// Shows admins and operators who stores how much, and admins the groups that nobody uses.
 public final class StorageApi {
 
   private static final int MAX_AUTHORS = 10_000;
@@ -132,7 +132,7 @@ public final class StorageApi {
     json.field("bytes", peer.bytes()).field("stranger_bytes", peer.strangerBytes()).end();
   }
 
-  /** Derives the address of a peer's key; empty unless it is a secp256k1 key. */
+  /// Derives the address of a peer's key; empty unless it is a secp256k1 key.
   private static Optional<Address> addressOf(NetworkState.Contact peer) {
     try {
       return Optional.ofNullable(Signatures.addressOf(NodeId.parse(peer.id())));

@@ -1,4 +1,4 @@
-/** The endpoints for operators and for monitoring, and their authorization. */
+/// The endpoints for operators and for monitoring, and their authorization.
 @NullMarked
 package dev.parley.node.http.operator;
 

@@ -12,14 +12,12 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import java.util.regex.Pattern;
 
-/**
- * The values of the five signature headers. They are well-formed and for this node or a sibling,
- * but the signature is not verified yet.
- *
- * @param node the node for which the request is signed
- * @param isForSibling whether that is one of the {@link Siblings}, and not this node
- * @param receivedMs the node's time when the request arrived
- */
+/// The values of the five signature headers. They are well-formed and for this node or a sibling,
+/// but the signature is not verified yet.
+///
+/// @param node the node for which the request is signed
+/// @param isForSibling whether that is one of the [Siblings], and not this node
+/// @param receivedMs the node's time when the request arrived
 public record Credentials(
     Address user,
     long ts,
@@ -42,10 +40,10 @@ public record Credentials(
   private static final CharSequence X_CLOCK_CORRECTION =
       HttpHeaders.createOptimized("X-Clock-Correction");
 
-  /** Milliseconds, with few enough digits that no sum overflows. */
+  /// Milliseconds, with few enough digits that no sum overflows.
   private static final Pattern CORRECTION = Pattern.compile("-?[0-9]{1,15}");
 
-  /** Whether a request has a signature header. Used for endpoints where signing is optional. */
+  /// Whether a request has a signature header. Used for endpoints where signing is optional.
   public static boolean areIn(MultiMap headers) {
     return headers.contains(X_SIG);
   }
@@ -70,34 +68,32 @@ public record Credentials(
         address, time, signedFor, isForSibling, parsedVersion, parsedSignature, nowMs);
   }
 
-  /** Whether the signed time is near the time of arrival. */
+  /// Whether the signed time is near the time of arrival.
   public boolean isFresh() {
     return isFresh(ts, receivedMs);
   }
 
-  /** Whether the signed time is too old. Such a record is accepted if it is stored already. */
+  /// Whether the signed time is too old. Such a record is accepted if it is stored already.
   public boolean isLate() {
     return ts < receivedMs && !isFresh();
   }
 
-  /**
-   * Returns how far the node's clock was ahead of the device's own, which is the signed time
-   * without the client's correction. A malformed correction is ignored, since it serves only
-   * monitoring.
-   */
+  /// Returns how far the node's clock was ahead of the device's own, which is the signed time
+  /// without the client's correction. A malformed correction is ignored, since it serves only
+  /// monitoring.
   public long clockSkewMs(MultiMap headers) {
     String correction = headers.get(X_CLOCK_CORRECTION);
     boolean isCorrected = correction != null && CORRECTION.matcher(correction).matches();
     return receivedMs - ts + (isCorrected ? Long.parseLong(correction) : 0);
   }
 
-  /** Whether a signed time is within the window around now. */
+  /// Whether a signed time is within the window around now.
   public static boolean isFresh(long ts, long nowMs) {
     // Both timestamps are positive, so their difference cannot overflow.
     return Math.abs(ts - nowMs) <= Limits.REQUEST_WINDOW_MS;
   }
 
-  /** Converts the headers to the {@link Signed} part of a record that has no hlc yet. */
+  /// Converts the headers to the [Signed] part of a record that has no hlc yet.
   public Signed toSigned() {
     return new Signed(user, ts, node, version, signature, 0);
   }
@@ -144,7 +140,7 @@ public record Credentials(
     };
   }
 
-  /** The error for a signed time outside the window. */
+  /// The error for a signed time outside the window.
   public HttpError stale() {
     return HttpError.because(
         ErrorCode.STALE_TIMESTAMP,

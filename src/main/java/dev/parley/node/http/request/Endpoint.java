@@ -3,10 +3,8 @@ package dev.parley.node.http.request;
 import io.vertx.core.http.HttpMethod;
 import java.util.Set;
 
-/**
- * All endpoints: the table for routing, authentication, metrics and tests. The router tries their
- * paths in this order, so the frequent ones come first.
- */
+/// All endpoints: the table for routing, authentication, metrics and tests. The router tries their
+/// paths in this order, so the frequent ones come first.
 public enum Endpoint {
   // The core: the endpoints of p2p-mes, and the description of the node.
   SEND_TO_DIALOG(HttpMethod.POST, "/dialogs/{peer}/messages", Access.RECORD, "wait"),
@@ -100,15 +98,15 @@ public enum Endpoint {
   STYLE(HttpMethod.GET, "/style.css", Access.PAGE),
   ICON(HttpMethod.GET, "/favicon.svg", Access.PAGE);
 
-  /** The authentication that an endpoint requires. */
+  /// The authentication that an endpoint requires.
   public enum Access {
-    /** No signature is required. */
+    /// No signature is required.
     OPEN,
-    /** No signature is required; the endpoint serves a static page or file. */
+    /// No signature is required; the endpoint serves a static page or file.
     PAGE,
-    /** A signature of the request by the user. */
+    /// A signature of the request by the user.
     REQUEST,
-    /** A signature of the record or signal that the request creates. */
+    /// A signature of the record or signal that the request creates.
     RECORD
   }
 
@@ -132,7 +130,7 @@ public enum Endpoint {
     return method;
   }
 
-  /** The path, with parameters in braces. */
+  /// The path, with parameters in braces.
   public String template() {
     return template;
   }
@@ -141,7 +139,7 @@ public enum Endpoint {
     return access;
   }
 
-  /** The names of the allowed query parameters. */
+  /// The names of the allowed query parameters.
   public Set<String> query() {
     return query;
   }
@@ -150,15 +148,13 @@ public enum Endpoint {
     return access == Access.REQUEST || access == Access.RECORD;
   }
 
-  /** Whether authentication is optional. An authenticated request gets a more detailed response. */
+  /// Whether authentication is optional. An authenticated request gets a more detailed response.
   public boolean maySign() {
     return this == NODE || this == READY;
   }
 
-  /**
-   * Whether the endpoint administers this node. Its requests must be signed for this node, not for
-   * a sibling.
-   */
+  /// Whether the endpoint administers this node. Its requests must be signed for this node, not for
+  /// a sibling.
   public boolean isForOperators() {
     return template.startsWith(OPERATOR.template);
   }
@@ -167,12 +163,12 @@ public enum Endpoint {
     return isSigned() && (method == HttpMethod.POST || method == HttpMethod.PUT);
   }
 
-  /** Whether the body is a piece or a list, and not JSON. */
+  /// Whether the body is a piece or a list, and not JSON.
   public boolean acceptsBytes() {
     return this == PUT_PIECE || this == PUT_LIST;
   }
 
-  /** Whether the endpoint reads or writes a file's piece or piece list. */
+  /// Whether the endpoint reads or writes a file's piece or piece list.
   public boolean transfersPieces() {
     return acceptsBytes() || this == READ_PIECE || this == READ_LIST;
   }
@@ -185,11 +181,9 @@ public enum Endpoint {
     return this == LIVE || this == READY;
   }
 
-  /**
-   * Whether a response has texts from several chats. It is never compressed, because of the BREACH
-   * attack: an attacker who writes to a user and sees the length of the encrypted responses could
-   * guess what others wrote. Within one chat, everybody knows all texts.
-   */
+  /// Whether a response has texts from several chats. It is never compressed, because of the BREACH
+  /// attack: an attacker who writes to a user and sees the length of the encrypted responses could
+  /// guess what others wrote. Within one chat, everybody knows all texts.
   public boolean mixesSecrets() {
     return this == CONVERSATIONS;
   }

@@ -3,7 +3,7 @@ package dev.parley.node.http.request;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Locale;
 
-/** The stable error codes of the API, with their HTTP status. */
+/// The stable error codes of the API, with their HTTP status.
 public enum ErrorCode {
   VALIDATION(400, "The request is not valid"),
   BAD_REQUEST(400, "The request is not valid HTTP"),
@@ -74,13 +74,13 @@ public enum ErrorCode {
     return title;
   }
 
-  /** Returns the name used in JSON. */
+  /// Returns the name used in JSON.
   @Override
   public String toString() {
     return text;
   }
 
-  /** The code for a request that the HTTP decoder could not read. */
+  /// The code for a request that the HTTP decoder could not read.
   public static ErrorCode ofInvalid(HttpServerRequest request) {
     Throwable cause = request.decoderResult().cause();
     if (cause instanceof io.netty.handler.codec.http.TooLongHttpLineException) {

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An error response. It has no stack trace, so it is cheap to throw. */
+/// An error response. It has no stack trace, so it is cheap to throw.
 public final class HttpError extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -22,12 +22,12 @@ public final class HttpError extends RuntimeException {
   private final @Nullable String field;
   private final int retryAfterSeconds;
 
-  /** The name of a further field of the response, and its entries; none if they are empty. */
+  /// The name of a further field of the response, and its entries; none if they are empty.
   private final @Nullable String listName;
 
   private final transient List<String> list;
 
-  /** A machine-readable subcode of the error. */
+  /// A machine-readable subcode of the error.
   private final @Nullable String reason;
 
   private HttpError(ErrorCode code, @Nullable String field, String detail, int retryAfterSeconds) {
@@ -51,7 +51,7 @@ public final class HttpError extends RuntimeException {
     this.reason = reason;
   }
 
-  /** Returns a copy with a {@code reason}, a machine-readable subcode. */
+  /// Returns a copy with a `reason`, a machine-readable subcode.
   public HttpError withReason(String word) {
     return new HttpError(code, field, getMessage(), retryAfterSeconds, listName, list, word);
   }
@@ -67,9 +67,7 @@ public final class HttpError extends RuntimeException {
     return new HttpError(code, null, detail, retryAfterSeconds);
   }
 
-  /**
-   * @param message continues a sentence that begins with the name of the invalid field
-   */
+  /// @param message continues a sentence that begins with the name of the invalid field
   public static HttpError invalid(@Nullable String field, String message) {
     return new HttpError(ErrorCode.VALIDATION, field, message, 0);
   }
@@ -99,7 +97,7 @@ public final class HttpError extends RuntimeException {
     return new HttpError(ErrorCode.RATE_LIMITED, null, detail, 3_600);
   }
 
-  /** The error for a record that the store has refused. */
+  /// The error for a record that the store has refused.
   public static HttpError by(Outcome refused) {
     if (refused.unseen().isEmpty()) {
       return by(requireNonNull(refused.refusal()));
@@ -116,20 +114,18 @@ public final class HttpError extends RuntimeException {
         null);
   }
 
-  /**
-   * The error for a signature that does not verify.
-   *
-   * @param expected the signing strings that would be accepted. They must derive from the request
-   *     alone, since the caller is not authenticated. They are sorted, so that their order reveals
-   *     nothing either.
-   */
+  /// The error for a signature that does not verify.
+  ///
+  /// @param expected the signing strings that would be accepted. They must derive from the request
+  ///   alone, since the caller is not authenticated. They are sorted, so that their order reveals
+  ///   nothing either.
   public static HttpError badSignature(String detail, List<byte[]> expected) {
     List<String> texts =
         expected.stream().map(text -> new String(text, StandardCharsets.UTF_8)).sorted().toList();
     return new HttpError(ErrorCode.BAD_SIGNATURE, null, detail, 0, "signing_strings", texts, null);
   }
 
-  /** The error for a message whose conditions do not hold. */
+  /// The error for a message whose conditions do not hold.
   public static HttpError movedOn(List<Conditions.Part> changed) {
     String detail = "nothing is stored: fetch what has changed, and send again";
     return new HttpError(
@@ -271,7 +267,7 @@ public final class HttpError extends RuntimeException {
     };
   }
 
-  /** The error for a failed request to the store; null if the failure is unexpected. */
+  /// The error for a failed request to the store; null if the failure is unexpected.
   public static @Nullable HttpError ofStore(Throwable failure) {
     if (!(failure instanceof ReplyException reply)) {
       return null;
@@ -299,22 +295,22 @@ public final class HttpError extends RuntimeException {
     return code;
   }
 
-  /** Seconds to wait before another attempt, 0 if that would not help. */
+  /// Seconds to wait before another attempt, 0 if that would not help.
   public int retryAfterSeconds() {
     return retryAfterSeconds;
   }
 
-  /** The sentence for people. */
+  /// The sentence for people.
   public String detail() {
     return field == null ? getMessage() : field + " " + getMessage();
   }
 
-  /** The error as {@code application/problem+json} (RFC 9457). */
+  /// The error as `application/problem+json` (RFC 9457).
   public JsonWriter toJson() {
     return open().end();
   }
 
-  /** Like {@link #toJson}, but leaves the object open, so that the caller can add fields. */
+  /// Like [#toJson], but leaves the object open, so that the caller can add fields.
   public JsonWriter open() {
     JsonWriter json = new JsonWriter(256).object();
     json.field("type", "urn:parley:error:" + code).field("title", code.title());
@@ -327,7 +323,7 @@ public final class HttpError extends RuntimeException {
     return writeDetails(json);
   }
 
-  /** Writes the error's optional fields: its {@code reason}, and its list. */
+  /// Writes the error's optional fields: its `reason`, and its list.
   public JsonWriter writeDetails(JsonWriter json) {
     if (reason != null) {
       json.field("reason", reason);

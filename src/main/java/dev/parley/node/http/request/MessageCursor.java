@@ -8,10 +8,8 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Formats and parses cursors for messages: the hlc and the first 8 digits of the id, such as {@code
- * 115816896929660933-589dbbff}. An hlc alone stands for all messages that have it.
- */
+/// Formats and parses cursors for messages: the hlc and the first 8 digits of the id, such as
+/// `115816896929660933-589dbbff`. An hlc alone stands for all messages that have it.
 public final class MessageCursor {
 
   private static final int ID_BYTES = MessageRange.CURSOR_LENGTH - Long.BYTES;
@@ -23,11 +21,9 @@ public final class MessageCursor {
     return bytes.getLong() + "-" + HexFormat.of().toHexDigits(bytes.getInt());
   }
 
-  /**
-   * Parses a cursor.
-   *
-   * @param ascending whether an hlc alone means the end of its messages, and not their beginning
-   */
+  /// Parses a cursor.
+  ///
+  /// @param ascending whether an hlc alone means the end of its messages, and not their beginning
   public static @Nullable Bytes parse(String field, @Nullable String text, boolean ascending) {
     if (text == null) {
       return null;

@@ -3,14 +3,12 @@ package dev.parley.node.http.request;
 import dev.parley.base.MalformedException;
 import dev.parley.base.Utf8;
 
-/** Decodes percent-encoded text. Rejects invalid escapes. */
+/// Decodes percent-encoded text. Rejects invalid escapes.
 public final class Percent {
 
   private Percent() {}
 
-  /**
-   * @param plusIsSpace whether a plus is a space, as in a query
-   */
+  /// @param plusIsSpace whether a plus is a space, as in a query
   public static String decode(String text, boolean plusIsSpace, String what) {
     if (text.indexOf('%') < 0 && (!plusIsSpace || text.indexOf('+') < 0)) {
       return text;

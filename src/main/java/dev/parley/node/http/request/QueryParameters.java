@@ -15,12 +15,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parses a query string. Rejects unknown and repeated parameters. */
+/// Parses a query string. Rejects unknown and repeated parameters.
 public final class QueryParameters {
 
   public static final int MAX_PAGE = 500;
 
-  /** Below the 30 seconds after which many proxies give up on a response. */
+  /// Below the 30 seconds after which many proxies give up on a response.
   private static final int MAX_POLL_SECONDS = 25;
 
   private static final int DEFAULT_PAGE = 50;
@@ -30,9 +30,7 @@ public final class QueryParameters {
 
   private final Map<String, String> values = new HashMap<>();
 
-  /**
-   * @param query the raw query string, without the question mark
-   */
+  /// @param query the raw query string, without the question mark
   public QueryParameters(@Nullable String query, Set<String> known) {
     if (query == null || query.isEmpty()) {
       return;
@@ -48,7 +46,7 @@ public final class QueryParameters {
     }
   }
 
-  /** Throws if a query has an invalid escape. */
+  /// Throws if a query has an invalid escape.
   public static void requireValidEscapes(@Nullable String query) {
     if (query == null || query.indexOf('%') < 0) {
       return;
@@ -84,10 +82,8 @@ public final class QueryParameters {
     };
   }
 
-  /**
-   * Whether the writer acknowledges a record only once it is durable. With {@code wait=replicated}
-   * it acknowledges earlier, so that replication overlaps the fsync.
-   */
+  /// Whether the writer acknowledges a record only once it is durable. With `wait=replicated` it
+  /// acknowledges earlier, so that replication overlaps the fsync.
   public boolean untilDurable() {
     return waitUntil() == Wait.COMMITTED;
   }
@@ -104,7 +100,7 @@ public final class QueryParameters {
     return (int) number("max_missed", Integer.MAX_VALUE, 0, Integer.MAX_VALUE);
   }
 
-  /** Returns how long a long poll may wait for an event; null for an endless stream. */
+  /// Returns how long a long poll may wait for an event; null for an endless stream.
   public @Nullable Duration poll() {
     return values.containsKey("poll")
         ? Duration.ofSeconds(number("poll", 0, 0, MAX_POLL_SECONDS))
@@ -137,18 +133,18 @@ public final class QueryParameters {
     }
   }
 
-  /** Parses a fixed-size pagination cursor. */
+  /// Parses a fixed-size pagination cursor.
   public @Nullable Bytes cursor(String name, int bytes) {
     return cursor(name, bytes, 1);
   }
 
-  /** Parses a pagination cursor that consists of several fixed-size parts. */
+  /// Parses a pagination cursor that consists of several fixed-size parts.
   public @Nullable Bytes cursor(String name, int bytes, int maxParts) {
     String text = values.get(name);
     return text == null ? null : parseCursor(name, text, bytes, maxParts);
   }
 
-  /** Parses a multi-part pagination cursor from its hex text. */
+  /// Parses a multi-part pagination cursor from its hex text.
   public static Bytes parseCursor(String name, String text, int bytes, int maxParts) {
     int parts = text.length() / (2 * bytes);
     if (parts >= 1 && parts <= maxParts && text.length() == 2 * bytes * parts) {

@@ -13,26 +13,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The other nodes whose requests this node accepts, so that a load balancer may send any request to
- * any of them. In a private network they are the nodes of the roster, otherwise those of the
- * setting {@code http.other_nodes}. Thread-safe.
- */
+/// The other nodes whose requests this node accepts, so that a load balancer may send any request
+/// to any of them. In a private network they are the nodes of the roster, otherwise those of the
+/// setting `http.other_nodes`. Thread-safe.
 public final class Siblings {
 
-  /**
-   * @param ids the peer ids that were found among the addresses, by their text. An address has only
-   *     one, so this cache is no larger than the set
-   */
+  /// @param ids the peer ids that were found among the addresses, by their text. An address has
+  ///   only one, so this cache is no larger than the set
   private record State(Set<Address> addresses, Map<String, NodeId> ids) {}
 
   private final NodeId self;
   private final @Nullable Address ownAddress;
   private volatile State state;
 
-  /**
-   * @param others may include this node, so that all nodes can have the same list
-   */
+  /// @param others may include this node, so that all nodes can have the same list
   public Siblings(NodeId self, List<NodeId> others) {
     this.self = self;
     ownAddress = Signatures.addressOf(self);
@@ -43,12 +37,12 @@ public final class Siblings {
     return self;
   }
 
-  /** The addresses of the siblings' keys, without this node's. */
+  /// The addresses of the siblings' keys, without this node's.
   public Set<Address> addresses() {
     return state.addresses();
   }
 
-  /** Replaces the set of siblings with the network's current nodes. */
+  /// Replaces the set of siblings with the network's current nodes.
   public void replace(Collection<Address> nodes) {
     Set<Address> others =
         nodes.stream()
@@ -57,7 +51,7 @@ public final class Siblings {
     state = new State(others, new ConcurrentHashMap<>());
   }
 
-  /** This node or the sibling with this peer id; null for any other text. */
+  /// This node or the sibling with this peer id; null for any other text.
   public @Nullable NodeId find(String peerId) {
     if (peerId.equals(self.toString())) {
       return self;

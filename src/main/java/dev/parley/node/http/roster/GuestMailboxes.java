@@ -19,17 +19,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The mailboxes in which two devices of a member meet to transfer the keys. Their messages are
- * signed by throwaway keys, so they stay in memory and never reach the store. The HTTP servers of a
- * cluster and the nodes of a pool each have a copy. Thread-safe.
- */
+/// The mailboxes in which two devices of a member meet to transfer the keys. Their messages are
+/// signed by throwaway keys, so they stay in memory and never reach the store. The HTTP servers of
+/// a cluster and the nodes of a pool each have a copy. Thread-safe.
 public final class GuestMailboxes {
 
-  /**
-   * A mailbox's lifetime: five minutes for the device-linking code, plus time to fetch the
-   * response.
-   */
+  /// A mailbox's lifetime: five minutes for the device-linking code, plus time to fetch the
+  /// response.
   static final long LIFETIME_MS = 6 * 60_000;
 
   private static final int MAX_MAILBOXES = 1_000;
@@ -39,7 +35,7 @@ public final class GuestMailboxes {
 
   private record Mailbox(Address member, long expires, List<Message> messages) {}
 
-  /** The mailboxes by rendezvous address, oldest first. */
+  /// The mailboxes by rendezvous address, oldest first.
   private final Map<Address, Mailbox> mailboxes = new LinkedHashMap<>();
 
   private final String process = UUID.randomUUID().toString();
@@ -56,7 +52,7 @@ public final class GuestMailboxes {
     pool.serve(Pool.Topic.MAILBOX, this::merge, () -> addresses().forEach(this::share));
   }
 
-  /** Subscribes to the mailbox changes of the cluster's other processes. */
+  /// Subscribes to the mailbox changes of the cluster's other processes.
   Future<Void> listen() {
     return vertx
         .eventBus()
@@ -64,7 +60,7 @@ public final class GuestMailboxes {
         .completion();
   }
 
-  /** Opens a mailbox, which may replace the member's oldest. False if the node has too many. */
+  /// Opens a mailbox, which may replace the member's oldest. False if the node has too many.
   boolean open(Address address, Address member) {
     boolean isOpen = put(address, member, clock.millis() + LIFETIME_MS);
     if (isOpen) {
@@ -73,7 +69,7 @@ public final class GuestMailboxes {
     return isOpen;
   }
 
-  /** Adds a message to a mailbox. False if that is full or closed. */
+  /// Adds a message to a mailbox. False if that is full or closed.
   boolean add(Address address, Message message) {
     boolean isAdded = put(address, message);
     if (isAdded) {
@@ -82,7 +78,7 @@ public final class GuestMailboxes {
     return isAdded;
   }
 
-  /** The messages of a mailbox, the oldest first. */
+  /// The messages of a mailbox, the oldest first.
   synchronized @Nullable List<Message> messages(Address address) {
     Mailbox mailbox = mailboxes.get(address);
     return mailbox == null || mailbox.expires() <= clock.millis()
@@ -95,7 +91,7 @@ public final class GuestMailboxes {
     mailboxes.values().removeIf(mailbox -> mailbox.expires() <= now);
   }
 
-  /** Sends a mailbox to the other nodes of the pool. Completes when they have it. */
+  /// Sends a mailbox to the other nodes of the pool. Completes when they have it.
   synchronized Future<?> share(Address address) {
     Mailbox mailbox = mailboxes.get(address);
     if (mailbox == null || pool == Pool.NONE) {

@@ -23,14 +23,12 @@ import dev.parley.protocol.codec.JsonWriter;
 import dev.parley.protocol.records.Message;
 import java.util.List;
 
-/**
- * Lets a member link a device at a private node. {@code POST /guests} opens a mailbox for an
- * address. Keys outside the roster can then write and read dialogs with that address by the usual
- * requests, which are served from {@link GuestMailboxes} and not from the store.
- */
+/// Lets a member link a device at a private node. `POST /guests` opens a mailbox for an address.
+/// Keys outside the roster can then write and read dialogs with that address by the usual requests,
+/// which are served from [GuestMailboxes] and not from the store.
 public final class GuestsApi {
 
-  /** The type of the messages that transfer keys. */
+  /// The type of the messages that transfer keys.
   private static final int TYPE = 9;
 
   private final GuestMailboxes guests;
@@ -58,7 +56,7 @@ public final class GuestsApi {
     call.then(guests.share(address), _ -> call.answer(200, json));
   }
 
-  /** Serves the call of a key outside the roster. False if it concerns no mailbox. */
+  /// Serves the call of a key outside the roster. False if it concerns no mailbox.
   boolean serve(AuthenticatedCall call) {
     Address user = call.user();
     if (call.endpoint() == Endpoint.CONVERSATIONS) {

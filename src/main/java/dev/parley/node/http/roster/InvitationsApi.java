@@ -28,25 +28,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The endpoints that describe an invite link to its holder, and list a chat's invitations for their
- * creators and its admins.
- */
+/// The endpoints that describe an invite link to its holder, and list a chat's invitations for
+/// their creators and its admins.
 public final class InvitationsApi {
 
-  /** The first 16 bytes of a group's id, or more of them. */
+  /// The first 16 bytes of a group's id, or more of them.
   private static final Pattern LEAD = Pattern.compile("(\\p{XDigit}{2}){16,32}");
 
-  /** The page size; an invitation has up to 5 KB of JSON. */
+  /// The page size; an invitation has up to 5 KB of JSON.
   private static final int PAGE = 100;
 
-  /** A shorter suffix would let the holder of a link read identities byte by byte. */
+  /// A shorter suffix would let the holder of a link read identities byte by byte.
   private static final Pattern SUFFIX = Pattern.compile("\\p{XDigit}{64}");
 
-  /** The maximum number of the roster's keys that are searched for a suffix. */
+  /// The maximum number of the roster's keys that are searched for a suffix.
   private static final int MAX_SEARCHED = 10_000;
 
-  /** The rate-limit cost of a search: a base price, and a share for the network's size. */
+  /// The rate-limit cost of a search: a base price, and a share for the network's size.
   private static final int SEARCH_TOKENS = 20;
 
   private static final int MEMBERS_PER_TOKEN = 20;
@@ -126,9 +124,7 @@ public final class InvitationsApi {
         : Future.succeededFuture(_ -> {});
   }
 
-  /**
-   * Searches the members' identities for a suffix, if the link still admits people to the network.
-   */
+  /// Searches the members' identities for a suffix, if the link still admits people to the network.
   private Future<Consumer<JsonWriter>> search(
       AuthenticatedCall call, @Nullable Destination network, @Nullable Bytes suffix) {
     if (suffix == null || !isLive(network) || network.invitation().forNodes()) {
@@ -141,7 +137,7 @@ public final class InvitationsApi {
         .map(found -> json -> json.field("suffix_found", found.booleanValue()));
   }
 
-  /** Names the lost key whose owner the link is for, so that no client treats it as ordinary. */
+  /// Names the lost key whose owner the link is for, so that no client treats it as ordinary.
   private Future<Consumer<JsonWriter>> replacedBy(@Nullable Destination network) {
     Address lost = isLive(network) ? network.invitation().replaces() : null;
     if (lost == null) {

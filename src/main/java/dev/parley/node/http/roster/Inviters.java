@@ -11,10 +11,10 @@ import io.vertx.core.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Looks up who created an invite link, so that its holder knows whom to ask for a new one. */
+/// Looks up who created an invite link, so that its holder knows whom to ask for a new one.
 record Inviters(ReaderClient reader, Members members) {
 
-  /** Returns a writer for the JSON field {@code inviter}, which is null for the root key. */
+  /// Returns a writer for the JSON field `inviter`, which is null for the root key.
   Future<Consumer<JsonWriter>> of(Invitation link) {
     Address maker = link.maker();
     if (maker.equals(members.roster().root())) {
@@ -30,7 +30,7 @@ record Inviters(ReaderClient reader, Members members) {
     json.end();
   }
 
-  /** Writes an identity as the next value, or null if the key has published none. */
+  /// Writes an identity as the next value, or null if the key has published none.
   static void identity(JsonWriter json, @Nullable Identity identity) {
     if (identity == null) {
       json.nullValue();

@@ -27,11 +27,9 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The endpoint {@code POST /join}. The writer decides whether an invite link is valid. This class
- * submits the roster join first, and the group join only if the user is then a member of the
- * network.
- */
+/// The endpoint `POST /join`. The writer decides whether an invite link is valid. This class
+/// submits the roster join first, and the group join only if the user is then a member of the
+/// network.
 public final class JoinApi {
 
   private final Signatures signatures;
@@ -114,10 +112,8 @@ public final class JoinApi {
       }
     }
 
-    /**
-     * Checks the user's current roster status, since the user may have been removed after the
-     * stored join.
-     */
+    /// Checks the user's current roster status, since the user may have been removed after the
+    /// stored join.
     private void checkRosterStatus() {
       call.then(
           reader.rosterStatuses(List.of(newcomer)),
@@ -158,7 +154,7 @@ public final class JoinApi {
       }
     }
 
-    /** Submits an op, and continues unless it is rejected. */
+    /// Submits an op, and continues unless it is rejected.
     private void submit(MemberOp op, Destination to, Runnable next) {
       call.then(
           ops.submit(call, op),

@@ -13,15 +13,13 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The body of {@code POST /join}. The signatures of its ops are not verified yet.
- *
- * @param link the address of the link's key, which is the author of the ops
- * @param ops in the order of the request
- */
+/// The body of `POST /join`. The signatures of its ops are not verified yet.
+///
+/// @param link the address of the link's key, which is the author of the ops
+/// @param ops in the order of the request
 public record JoinBody(Address link, List<MemberOp> ops) {
 
-  /** Reads {@code {invitation, ops: […]}}, where each op is a {@link JoinOpJson}. */
+  /// Reads `{invitation, ops: […]}`, where each op is a [JoinOpJson].
   public static JoinBody read(AuthenticatedCall call) {
     NodeId node = call.credentials().node();
     Address link = null;
@@ -43,12 +41,12 @@ public record JoinBody(Address link, List<MemberOp> ops) {
     }
   }
 
-  /** Returns the op that joins the network's roster. */
+  /// Returns the op that joins the network's roster.
   @Nullable MemberOp roster() {
     return ops.stream().filter(op -> op.kind() == ChatKind.NETWORK).findAny().orElse(null);
   }
 
-  /** Returns the op that joins a group or channel. */
+  /// Returns the op that joins a group or channel.
   @Nullable MemberOp group() {
     return ops.stream().filter(op -> op.kind() != ChatKind.NETWORK).findAny().orElse(null);
   }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Why an invite link rejects a join: the {@code reason} of {@code invitation_ended}. */
+/// Why an invite link rejects a join: the `reason` of `invitation_ended`.
 enum LinkRefusal {
   EXPIRED(Refusal.INVITATION_EXPIRED),
   USED_UP(Refusal.INVITATION_USED_UP),
@@ -28,7 +28,7 @@ enum LinkRefusal {
     this.refusal = refusal;
   }
 
-  /** Maps a store refusal to a link refusal; returns null if it does not concern the link. */
+  /// Maps a store refusal to a link refusal; returns null if it does not concern the link.
   static @Nullable LinkRefusal of(@Nullable Refusal refusal) {
     return Stream.of(values())
         .filter(reason -> refusal != null && reason.refusal == refusal)
@@ -40,9 +40,7 @@ enum LinkRefusal {
     refuse(call, _ -> {});
   }
 
-  /**
-   * @param fields adds fields to the error
-   */
+  /// @param fields adds fields to the error
   void refuse(AuthenticatedCall call, Consumer<JsonWriter> fields) {
     HttpError error =
         refusal != null

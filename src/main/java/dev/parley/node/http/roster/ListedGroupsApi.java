@@ -32,10 +32,8 @@ import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lists, creates and joins listed groups. The node signs these ops for its client, and the writer
- * decides whether they are allowed. Confined to one event loop.
- */
+/// Lists, creates and joins listed groups. The node signs these ops for its client, and the writer
+/// decides whether they are allowed. Confined to one event loop.
 public final class ListedGroupsApi {
 
   private final ReaderClient reader;
@@ -95,7 +93,7 @@ public final class ListedGroupsApi {
         .end();
   }
 
-  /** Creates a listed group. Idempotent: a retry finds the group of the first request. */
+  /// Creates a listed group. Idempotent: a retry finds the group of the first request.
   private void create(AuthenticatedCall call) {
     call.validateQuery();
     List<MemberOp> chain = chainFor(call);
@@ -118,7 +116,7 @@ public final class ListedGroupsApi {
     call.answer(200, write(new JsonWriter(384), existing(group)));
   }
 
-  /** Reads {@code {kind, nonce, title, terms?}}. */
+  /// Reads `{kind, nonce, title, terms?}`.
   private List<MemberOp> chainFor(AuthenticatedCall call) {
     ChatKind kind = null;
     Bytes nonce = null;
@@ -146,7 +144,7 @@ public final class ListedGroupsApi {
     }
   }
 
-  /** Submits the ops in one turn, so that the writer gets them together and in order. */
+  /// Submits the ops in one turn, so that the writer gets them together and in order.
   private void store(AuthenticatedCall call, List<MemberOp> chain, Runnable next) {
     call.then(
         Future.all(chain.stream().map(op -> ops.submit(call, op)).toList()),
@@ -181,7 +179,7 @@ public final class ListedGroupsApi {
         });
   }
 
-  /** Reads {@code {user?}}, which defaults to the caller. */
+  /// Reads `{user?}`, which defaults to the caller.
   private static Address userToJoin(AuthenticatedCall call) {
     Address user = call.user();
     try (JsonReader in = JsonReader.open(call.body(), HttpError::invalid)) {
@@ -195,10 +193,8 @@ public final class ListedGroupsApi {
     return user;
   }
 
-  /**
-   * Limits an admin to the joins that the user's own client would make unasked. A retry finds the
-   * user a member.
-   */
+  /// Limits an admin to the joins that the user's own client would make unasked. A retry finds the
+  /// user a member.
   private static ListedGroup requireDue(ListedGroup group) {
     if (group.state() != ListedGroup.State.DUE && group.state() != ListedGroup.State.MEMBER) {
       throw HttpError.invalid("user", "is not due to join this group");

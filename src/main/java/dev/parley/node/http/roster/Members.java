@@ -12,15 +12,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A cache of roster membership, shared by all event loops. There is no negative caching, so a new
- * member is found immediately and strangers use no memory. Thread-safe.
- */
+/// A cache of roster membership, shared by all event loops. There is no negative caching, so a new
+/// member is found immediately and strangers use no memory. Thread-safe.
 public final class Members {
 
   private static final int MAX_CACHED = 100_000;
 
-  /** For each person, the version of the roster when the lookup began. */
+  /// For each person, the version of the roster when the lookup began.
   private final Cache<Address, Long> found =
       Caffeine.newBuilder().maximumSize(MAX_CACHED).executor(Runnable::run).build();
 
@@ -31,26 +29,24 @@ public final class Members {
 
   private volatile State state = new State(RosterSummary.NONE, false);
 
-  /**
-   * @param node the address of this node
-   * @param siblings is kept equal to the nodes of the roster
-   */
+  /// @param node the address of this node
+  /// @param siblings is kept equal to the nodes of the roster
   public Members(@Nullable Address node, Siblings siblings) {
     this.siblings = siblings;
     this.node = node;
   }
 
-  /** The newest known roster; {@link RosterSummary#NONE} until the store has responded. */
+  /// The newest known roster; [RosterSummary#NONE] until the store has responded.
   RosterSummary roster() {
     return state.roster();
   }
 
-  /** Whether the node has the roster, and is in it. */
+  /// Whether the node has the roster, and is in it.
   public boolean hasNode() {
     return state.hasNode();
   }
 
-  /** Whether the node has the roster, and is not in it. */
+  /// Whether the node has the roster, and is not in it.
   public boolean lacksNode() {
     State now = state;
     return now.roster().root() != null && !now.hasNode();
@@ -63,20 +59,20 @@ public final class Members {
     }
   }
 
-  /** Whether a user was found in the roster, and nobody has been removed since. */
+  /// Whether a user was found in the roster, and nobody has been removed since.
   public boolean isCached(Address user) {
     Long version = found.getIfPresent(user);
     return version != null && version >= roster().lastRemoval();
   }
 
-  /** Whether a user is not a member of the private network. */
+  /// Whether a user is not a member of the private network.
   public Future<Boolean> isOutsider(ReaderClient reader, Address user) {
     return isCached(user)
         ? Future.succeededFuture(false)
         : outsiders(reader, List.of(user)).map(found -> !found.isEmpty());
   }
 
-  /** Queries which of these users are not members of the private network. */
+  /// Queries which of these users are not members of the private network.
   Future<Set<Address>> outsiders(ReaderClient reader, List<Address> users) {
     long version = roster().version();
     return reader

@@ -24,10 +24,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Describes a private network to its members. */
+/// Describes a private network to its members.
 public final class NetworkApi {
 
-  /** The endpoints that only a private node serves. */
+  /// The endpoints that only a private node serves.
   private static final List<Endpoint> PRIVATE_ENDPOINTS =
       List.of(
           Endpoint.NETWORK,
@@ -50,7 +50,7 @@ public final class NetworkApi {
     handlers.onRequest(Endpoint.SUCCESSORS, this::listLockOuts);
   }
 
-  /** Registers the fallback handlers for a node that is not private. */
+  /// Registers the fallback handlers for a node that is not private.
   public static void addFallbacksTo(Handlers handlers) {
     for (Endpoint endpoint : PRIVATE_ENDPOINTS) {
       handlers.onRequest(
@@ -61,7 +61,7 @@ public final class NetworkApi {
     }
   }
 
-  /** Lists the leaves that name a successor, since the list of ops has only a key's first leave. */
+  /// Lists the leaves that name a successor, since the list of ops has only a key's first leave.
   private void listLockOuts(AuthenticatedCall call) {
     QueryParameters query = call.query();
     int limit = query.limit();
@@ -72,7 +72,7 @@ public final class NetworkApi {
     call.then(leaves, records -> call.answer(200, lockOutPage(records, limit)));
   }
 
-  /** Writes a page of leaves. The limit counts keys, and one key may have several leaves. */
+  /// Writes a page of leaves. The limit counts keys, and one key may have several leaves.
   private static JsonWriter lockOutPage(List<SignedRecord> records, int limit) {
     List<MemberOp> leaves =
         records.stream()

@@ -19,15 +19,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lists the nodes of the network, with what their identities say.
- *
- * @param self the address of this node
- */
+/// Lists the nodes of the network, with what their identities say.
+///
+/// @param self the address of this node
 public record NodeDirectory(
     ReaderClient reader, P2pClient network, @Nullable Address self, InstantSource clock) {
 
-  /** Returns a writer for the JSON field {@code nodes}. */
+  /// Returns a writer for the JSON field `nodes`.
   Future<Consumer<JsonWriter>> of(RosterSummary roster) {
     List<Address> nodes = roster.nodes().stream().map(RosterSummary.Node::address).toList();
     return reader

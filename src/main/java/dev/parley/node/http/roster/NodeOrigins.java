@@ -21,16 +21,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The origins of the network's nodes, whose web clients may call this node. Thread-safe. */
+/// The origins of the network's nodes, whose web clients may call this node. Thread-safe.
 public final class NodeOrigins {
 
-  /**
-   * The polling interval for node URLs, which are in identities and can change without a roster
-   * change.
-   */
+  /// The polling interval for node URLs, which are in identities and can change without a roster
+  /// change.
   private static final long REFRESH_MS = 2_000;
 
-  /** The polling interval for a single node whose own identity is already loaded. */
+  /// The polling interval for a single node whose own identity is already loaded.
   private static final long IDLE_REFRESH_MS = 10_000;
 
   private volatile Set<String> origins;
@@ -43,7 +41,7 @@ public final class NodeOrigins {
     return origins.contains(origin);
   }
 
-  /** A verticle that keeps the origins equal to those of the roster's nodes. */
+  /// A verticle that keeps the origins equal to those of the roster's nodes.
   public Deployable following(Addresses addresses, Members members) {
     return context -> new Follower(context.owner(), addresses, members).start();
   }
@@ -66,7 +64,7 @@ public final class NodeOrigins {
       return Future.succeededFuture();
     }
 
-    /** Reloads the nodes' CORS origins. A failure keeps the previous ones. */
+    /// Reloads the nodes' CORS origins. A failure keeps the previous ones.
     private void refresh() {
       List<Hash> ids =
           members.roster().nodes().stream().map(node -> Ids.identity(node.address())).toList();

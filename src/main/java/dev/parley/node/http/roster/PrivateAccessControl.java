@@ -12,10 +12,8 @@ import dev.parley.node.http.request.HttpError;
 import dev.parley.protocol.Address;
 import java.util.List;
 
-/**
- * Access control for a private node, confined to one event loop. Endpoints are for members only
- * unless listed here.
- */
+/// Access control for a private node, confined to one event loop. Endpoints are for members only
+/// unless listed here.
 public final class PrivateAccessControl implements AccessControl {
 
   private final Members members;
@@ -54,10 +52,8 @@ public final class PrivateAccessControl implements AccessControl {
     }
   }
 
-  /**
-   * Authorizes an operator, who need not be a member but must not use a retired key. Fails closed
-   * if the store is unavailable. The key of the node's own commands always works.
-   */
+  /// Authorizes an operator, who need not be a member but must not use a retired key. Fails closed
+  /// if the store is unavailable. The key of the node's own commands always works.
   private void admitOperator(AuthenticatedCall call, Runnable handler) {
     Address user = call.user();
     if (operators.isMachine(user)) {
@@ -74,7 +70,7 @@ public final class PrivateAccessControl implements AccessControl {
         });
   }
 
-  /** Authorizes an admin of the network as an operator of this node. */
+  /// Authorizes an admin of the network as an operator of this node.
   private void admitAdmin(AuthenticatedCall call, Runnable handler) {
     call.then(
         reader.rosterStatuses(List.of(call.user())),
@@ -117,7 +113,7 @@ public final class PrivateAccessControl implements AccessControl {
     handler.run();
   }
 
-  /** Whether an admin may need this call to undo the removal of the node. */
+  /// Whether an admin may need this call to undo the removal of the node.
   private boolean isAboutRoster(AuthenticatedCall call) {
     return switch (call.endpoint()) {
       case OPS, READ_OPS, MEMBERS, INVITATIONS, LEAVE ->
@@ -142,10 +138,8 @@ public final class PrivateAccessControl implements AccessControl {
     }
   }
 
-  /**
-   * Lets a user who awaits approval publish a name, so that admins see who is asking, and subscribe
-   * to the push for the approval.
-   */
+  /// Lets a user who awaits approval publish a name, so that admins see who is asking, and
+  /// subscribe to the push for the approval.
   private void admitIfWaiting(AuthenticatedCall call, Runnable handler) {
     call.then(
         reader.rosterStatuses(List.of(call.user())),
@@ -167,7 +161,7 @@ public final class PrivateAccessControl implements AccessControl {
     };
   }
 
-  /** Rejects an authenticated non-member. A former member is told the reason. */
+  /// Rejects an authenticated non-member. A former member is told the reason.
   private void refuseOutsider(AuthenticatedCall call) {
     refuseOutsider(call, reader, call.user());
   }

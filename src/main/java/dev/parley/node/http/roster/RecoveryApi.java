@@ -24,17 +24,15 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The endpoint {@code POST /recovery}, from which a device without the user's keys fetches that
- * user's identity. Any key signs the request. A bearer token authorizes it: the user's signature of
- * a fixed text.
- */
+/// The endpoint `POST /recovery`, from which a device without the user's keys fetches that user's
+/// identity. Any key signs the request. A bearer token authorizes it: the user's signature of a
+/// fixed text.
 public final class RecoveryApi {
 
   private static final byte[] TEXT = "parley/recovery-token/1".getBytes(StandardCharsets.US_ASCII);
   private static final Pattern TOKEN = Pattern.compile("\\p{XDigit}{128}");
 
-  /** The weight of a request in the rate limits. */
+  /// The weight of a request in the rate limits.
   private static final int COST = 20;
 
   private final Signatures signatures;
@@ -79,7 +77,7 @@ public final class RecoveryApi {
         });
   }
 
-  /** Parses a compact signature (EIP-2098), which has the recovery id in the top bit of s. */
+  /// Parses a compact signature (EIP-2098), which has the recovery id in the top bit of s.
   private static Signature expand(String token) {
     if (!TOKEN.matcher(token).matches()) {
       throw HttpError.invalid("token", "must be 64 bytes in hex");

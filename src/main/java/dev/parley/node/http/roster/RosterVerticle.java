@@ -17,28 +17,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Follows the roster for access control, and ends the streams and push subscriptions of users who
- * are no longer in it.
- */
+/// Follows the roster for access control, and ends the streams and push subscriptions of users who
+/// are no longer in it.
 public final class RosterVerticle extends VerticleBase {
 
-  /**
-   * The interval of the periodic check for removed users, which covers failed checks and streams
-   * that raced with one.
-   */
+  /// The interval of the periodic check for removed users, which covers failed checks and streams
+  /// that raced with one.
   private static final long CHECK_MS = 1_000;
 
-  /** The number of uneventful checks after which the longer idle interval applies. */
+  /// The number of uneventful checks after which the longer idle interval applies.
   private static final int QUICK_CHECKS = 30;
 
   private static final long IDLE_CHECK_MS = 10_000;
 
   private static final int USERS_PER_QUERY = 500;
 
-  /**
-   * The longest time for which a signed request can be replayed, if its clock was 30 seconds ahead.
-   */
+  /// The longest time for which a signed request can be replayed, if its clock was 30 seconds
+  /// ahead.
   private static final long REPLAY_MS = 2 * Limits.REQUEST_WINDOW_MS;
 
   private final Addresses addresses;
@@ -115,10 +110,8 @@ public final class RosterVerticle extends VerticleBase {
     }
   }
 
-  /**
-   * After a node's removal, ends all event streams once the replay window has passed, since that
-   * node may have opened some by replaying its users' requests. Clients reconnect.
-   */
+  /// After a node's removal, ends all event streams once the replay window has passed, since that
+  /// node may have opened some by replaying its users' requests. Clients reconnect.
   private void endReplayedStreams() {
     if (clock.millis() > endStreamsAtMs) {
       endStreamsAtMs = Long.MAX_VALUE;
@@ -170,9 +163,7 @@ public final class RosterVerticle extends VerticleBase {
         : unsubscribe(List.copyOf(outsiders));
   }
 
-  /**
-   * Removes push subscriptions, except those of applicants, who may have been approved just now.
-   */
+  /// Removes push subscriptions, except those of applicants, who may have been approved just now.
   private Future<?> unsubscribe(List<Address> users) {
     return reader
         .rosterStatuses(users)

@@ -1,6 +1,4 @@
-/**
- * Access control for a private node, and the endpoints for invite links, joining and the roster.
- */
+/// Access control for a private node, and the endpoints for invite links, joining and the roster.
 @NullMarked
 package dev.parley.node.http.roster;
 

@@ -8,11 +8,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Applies backpressure to the thread that accepts connections: it pauses while the event loops have
- * many new connections to open. Otherwise a flood of them would fill the heap before {@link
- * OpenConnections} counts the first one. Meanwhile the others wait in the kernel's queue.
- */
+/// Applies backpressure to the thread that accepts connections: it pauses while the event loops
+/// have many new connections to open. Otherwise a flood of them would fill the heap before
+/// [OpenConnections] counts the first one. Meanwhile the others wait in the kernel's queue.
 final class AcceptGate extends ChannelInboundHandlerAdapter {
 
   private static final Logger LOG = LoggerFactory.getLogger(AcceptGate.class);
@@ -26,7 +24,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
 
   private AcceptGate() {}
 
-  /** Installs the gate on the server channel of a connection, unless it is already there. */
+  /// Installs the gate on the server channel of a connection, unless it is already there.
   static void install(Channel connection) {
     Channel server = connection.parent();
     if (server != null && server.attr(INSTALLED).setIfAbsent(Boolean.TRUE) == null) {
@@ -59,7 +57,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Logs accept failures at most once a minute; Netty would log a stack trace each second. */
+  /// Logs accept failures at most once a minute; Netty would log a stack trace each second.
   private static final class Failures extends ChannelInboundHandlerAdapter {
 
     private static final long LOG_PERIOD_NANOS = 60_000_000_000L;

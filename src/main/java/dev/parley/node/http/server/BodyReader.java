@@ -16,18 +16,16 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads request bodies up to a size limit. {@link RequestTimeoutHandler} limits how long a body may
- * take, and {@link MemoryBudget} how many may arrive at once.
- */
+/// Reads request bodies up to a size limit. [RequestTimeoutHandler] limits how long a body may
+/// take, and [MemoryBudget] how many may arrive at once.
 public final class BodyReader {
 
   static final String BINARY = "application/octet-stream";
 
-  /** Each time this many bytes have arrived, it counts as progress of the sender. */
+  /// Each time this many bytes have arrived, it counts as progress of the sender.
   private static final int PROGRESS_BYTES = 16 * 1024;
 
-  /** The body limit for a re-upload, which fits the largest message even if fully JSON-escaped. */
+  /// The body limit for a re-upload, which fits the largest message even if fully JSON-escaped.
   private static final int MAX_REUPLOAD_BYTES = 512 * 1024;
 
   private final Vertx vertx;
@@ -38,7 +36,7 @@ public final class BodyReader {
     this.timeoutMs = limits.request().toMillis();
   }
 
-  /** Returns an endpoint's body limit. The longest piece list has the size of a piece. */
+  /// Returns an endpoint's body limit. The longest piece list has the size of a piece.
   private int maxBytes(Endpoint endpoint) {
     if (endpoint == Endpoint.REUPLOAD) {
       return MAX_REUPLOAD_BYTES;
@@ -46,7 +44,7 @@ public final class BodyReader {
     return endpoint.acceptsBytes() ? Pieces.PIECE_BYTES : HttpLimits.BODY_BYTES;
   }
 
-  /** The declared length of the body, or the limit if it comes in chunks. */
+  /// The declared length of the body, or the limit if it comes in chunks.
   long expectedLength(HttpServerRequest request, Endpoint endpoint) {
     long declared = declaredLength(request);
     // HTTP/2 needs no header to send a body of unknown length.
@@ -57,7 +55,7 @@ public final class BodyReader {
     return request.version() == HttpVersion.HTTP_1_1 || request.version() == HttpVersion.HTTP_1_0;
   }
 
-  /** The declared length of the body, 0 if none is declared. */
+  /// The declared length of the body, 0 if none is declared.
   static long declaredLength(HttpServerRequest request) {
     String length = request.headers().get(HttpHeaders.CONTENT_LENGTH);
     if (length == null) {
@@ -74,7 +72,7 @@ public final class BodyReader {
     return declaredLength(request) > 0 || request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
   }
 
-  /** Throws unless the body is declared to have the endpoint's type, and is within its limit. */
+  /// Throws unless the body is declared to have the endpoint's type, and is within its limit.
   void requireAcceptable(HttpServerRequest request, Endpoint endpoint) {
     String type = request.headers().get(HttpHeaders.CONTENT_TYPE);
     if (endpoint.acceptsBytes() ? !BINARY.equalsIgnoreCase(type) : !isJson(type)) {
@@ -86,7 +84,7 @@ public final class BodyReader {
     }
   }
 
-  /** Reads the body of a request, and passes it on when it is complete. */
+  /// Reads the body of a request, and passes it on when it is complete.
   void read(HttpExchange exchange, Endpoint endpoint, Consumer<byte[]> whenComplete) {
     HttpServerRequest request = exchange.request();
     if (exchange.isMounted() && request.isEnded()) {
@@ -115,7 +113,7 @@ public final class BodyReader {
     }
   }
 
-  /** The body that a {@code BodyHandler} of the application has read. */
+  /// The body that a `BodyHandler` of the application has read.
   private static byte[] readByApplication(RequestBody body, int maxBytes) {
     if (!body.available()) {
       throw lost();
@@ -157,7 +155,7 @@ public final class BodyReader {
     private final Consumer<byte[]> whenComplete;
     private final int maxBytes;
 
-    /** The buffer for a binary body; null for JSON. */
+    /// The buffer for a binary body; null for JSON.
     private byte @Nullable [] binary;
 
     private long timer = -1;
@@ -186,9 +184,7 @@ public final class BodyReader {
       vertx.cancelTimer(timer);
     }
 
-    /**
-     * Restarts the request timeout on progress, since a piece takes long over a slow connection.
-     */
+    /// Restarts the request timeout on progress, since a piece takes long over a slow connection.
     private void extendTime() {
       if (exchange.ownsConnection()) {
         RequestTimeoutHandler.extend(exchange.request().connection());

@@ -11,20 +11,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The rate limit key of a client: its IPv4 address, or its IPv6 network. */
+/// The rate limit key of a client: its IPv4 address, or its IPv6 network.
 public final class ClientIp {
 
-  /** Length of the network prefix in bytes: one IPv6 subscriber has at least a /64. */
+  /// Length of the network prefix in bytes: one IPv6 subscriber has at least a /64.
   private static final int IPV6_PREFIX = 8;
 
   private static final String FORWARDED_FOR = "x-forwarded-for";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClientIp.class);
 
-  /**
-   * The key of a client of an application's server. Whichever address such a client has or forges,
-   * it shares no limit with the application's own client, which uses the node's port.
-   */
+  /// The key of a client of an application's server. Whichever address such a client has or forges,
+  /// it shares no limit with the application's own client, which uses the node's port.
   private record AtApplication(Object ip) {}
 
   private final boolean trustForwardedFor;
@@ -39,7 +37,7 @@ public final class ClientIp {
     return exchange.isMounted() ? new AtApplication(ip) : ip;
   }
 
-  /** Warns once if an application passes on a proxy's request whose client address is ignored. */
+  /// Warns once if an application passes on a proxy's request whose client address is ignored.
   void warnOfUntrustedProxy(HttpExchange exchange) {
     if (exchange.isMounted()
         && !trustForwardedFor
@@ -52,13 +50,13 @@ public final class ClientIp {
     }
   }
 
-  /** The client's whole IP address; empty if it has none. */
+  /// The client's whole IP address; empty if it has none.
   public String address(HttpServerRequest request) {
     String ip = trustForwardedFor ? forwarded(request) : null;
     return ip == null ? address(request.connection().remoteAddress()) : ip;
   }
 
-  /** Returns the rate-limit key of a connection's remote address, which may be a proxy's. */
+  /// Returns the rate-limit key of a connection's remote address, which may be a proxy's.
   public static Object of(SocketAddress remote) {
     return key(address(remote));
   }
@@ -71,7 +69,7 @@ public final class ClientIp {
     return ip.indexOf(':') < 0 ? ip : network(ip);
   }
 
-  /** The address that the nearest proxy appended. A client can forge everything before it. */
+  /// The address that the nearest proxy appended. A client can forge everything before it.
   private static @Nullable String forwarded(HttpServerRequest request) {
     List<String> values = request.headers().getAll(FORWARDED_FOR);
     if (values.isEmpty()) {

@@ -19,20 +19,20 @@ import io.vertx.core.net.TCPSSLOptions;
 import io.vertx.core.tracing.TracingPolicy;
 import java.util.concurrent.TimeUnit;
 
-/** The settings of every connection, including those that Vert.x has no options for. */
+/// The settings of every connection, including those that Vert.x has no options for.
 public final class ConnectionSettings {
 
   private static final int READ_BYTES = 16 * 1024;
 
-  /** TCP user timeout: a client that has lost its network is disconnected after this time. */
+  /// TCP user timeout: a client that has lost its network is disconnected after this time.
   private static final int UNACKNOWLEDGED_MS = 60_000;
 
-  /** How many connections may wait in the kernel to be accepted. */
+  /// How many connections may wait in the kernel to be accepted.
   private static final int BACKLOG = 4_096;
 
   private ConnectionSettings() {}
 
-  /** Returns the options of an HTTP server with the given limits. */
+  /// Returns the options of an HTTP server with the given limits.
   public static HttpServerOptions serverOptions(HttpLimits limits) {
     HttpServerOptions server = new HttpServerOptions();
     server.setAcceptBacklog(BACKLOG).setTcpNoDelay(true);
@@ -52,13 +52,13 @@ public final class ConnectionSettings {
     return server;
   }
 
-  /** Configures a newly accepted channel. With TLS, call this before the handshake. */
+  /// Configures a newly accepted channel. With TLS, call this before the handshake.
   public static void accepted(Channel channel) {
     AcceptGate.install(channel);
     limitReads(channel);
   }
 
-  /** Limits how much a channel reads at a time. */
+  /// Limits how much a channel reads at a time.
   public static void limitReads(Channel channel) {
     // By default Netty reads up to a megabyte from one connection before the next one has a turn.
     channel
@@ -67,7 +67,7 @@ public final class ConnectionSettings {
             new AdaptiveRecvByteBufAllocator(64, 2_048, READ_BYTES).maxMessagesPerRead(1));
   }
 
-  /** Configures a newly opened HTTP/1 connection. */
+  /// Configures a newly opened HTTP/1 connection.
   public static RequestTimeoutHandler apply(
       HttpConnection connection, HttpLimits limits, HttpMetrics metrics) {
     Channel channel = Channels.of(connection);
@@ -86,12 +86,10 @@ public final class ConnectionSettings {
         () -> metrics.refused(ErrorCode.REQUEST_TIMEOUT));
   }
 
-  /**
-   * Prepares for a long-lived response: removes the idle timeout and drops all further input from
-   * the client. The connection must be closed afterwards.
-   *
-   * @return writes bytes to the socket without passing any handler but that of TLS
-   */
+  /// Prepares for a long-lived response: removes the idle timeout and drops all further input from
+  /// the client. The connection must be closed afterwards.
+  ///
+  /// @return writes bytes to the socket without passing any handler but that of TLS
   public static ChannelOutboundInvoker onlyWrite(HttpConnection connection) {
     ChannelPipeline pipeline = Channels.of(connection).pipeline();
     if (pipeline.get(IdleStateHandler.class) != null) {
@@ -100,7 +98,7 @@ public final class ConnectionSettings {
     return addFirstPlain(pipeline, Dropping.INPUT);
   }
 
-  /** Adds a handler as near to the socket as it can be and still see plain bytes. */
+  /// Adds a handler as near to the socket as it can be and still see plain bytes.
   static ChannelHandlerContext addFirstPlain(ChannelPipeline pipeline, ChannelHandler handler) {
     ChannelHandlerContext tls = pipeline.context(SslHandler.class);
     if (tls == null) {
@@ -122,10 +120,8 @@ public final class ConnectionSettings {
     }
   }
 
-  /**
-   * Stops or resumes reading from a client. Pausing the request is not enough: some of the data
-   * after it would still be read into memory.
-   */
+  /// Stops or resumes reading from a client. Pausing the request is not enough: some of the data
+  /// after it would still be read into memory.
   static void read(HttpConnection connection, boolean enabled) {
     Channels.of(connection).config().setAutoRead(enabled);
   }

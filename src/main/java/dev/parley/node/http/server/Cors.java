@@ -13,11 +13,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sets the CORS headers. vertx-web's handler does not fit: it rejects requests from origins that
- * are not allowed, also those from the node's own pages and preflights whose error a page should
- * read.
- */
+/// Sets the CORS headers. vertx-web's handler does not fit: it rejects requests from origins that
+/// are not allowed, also those from the node's own pages and preflights whose error a page should
+/// read.
 public final class Cors {
 
   private static final CharSequence ORIGIN = HttpHeaders.createOptimized("origin");
@@ -35,7 +33,7 @@ public final class Cors {
   private static final CharSequence RESOURCE_POLICY =
       HttpHeaders.createOptimized("cross-origin-resource-policy");
 
-  /** The origin of every sandboxed page: the node's API reference, but also any foreign one. */
+  /// The origin of every sandboxed page: the node's API reference, but also any foreign one.
   static final String SANDBOX = "null";
 
   private static final CharSequence SAME_ORIGIN = HttpHeaders.createOptimized("same-origin");
@@ -44,13 +42,11 @@ public final class Cors {
   private final Predicate<String> isNode;
   private final Predicate<HttpServerRequest> isLocal;
 
-  /**
-   * @param allowed origins, {@code *} for all; none for the default
-   * @param isNode whether an origin is that of a node of the network, whose web client is always
-   *     allowed
-   * @param isLocal whether a request came to a node that serves this machine only: then the default
-   *     is its own pages
-   */
+  /// @param allowed origins, `*` for all; none for the default
+  /// @param isNode whether an origin is that of a node of the network, whose web client is always
+  ///   allowed
+  /// @param isLocal whether a request came to a node that serves this machine only: then the
+  ///   default is its own pages
   public Cors(
       Collection<String> allowed, Predicate<String> isNode, Predicate<HttpServerRequest> isLocal) {
     this.origins = Set.copyOf(allowed);
@@ -58,7 +54,7 @@ public final class Cors {
     this.isLocal = isLocal;
   }
 
-  /** The origin of a URL, as browsers write it; null if it is no URL of HTTP or HTTPS. */
+  /// The origin of a URL, as browsers write it; null if it is no URL of HTTP or HTTPS.
   public static @Nullable String originOf(String url) {
     URI uri;
     try {
@@ -85,17 +81,17 @@ public final class Cors {
     return origins.contains("*") || origins.isEmpty() && !local;
   }
 
-  /** Whether pages of an origin may make this request. */
+  /// Whether pages of an origin may make this request.
   boolean allows(String origin, HttpServerRequest request) {
     return allows(origin, isLocal.test(request));
   }
 
-  /** Hides a response from pages of other origins. */
+  /// Hides a response from pages of other origins.
   public static void forbid(HttpServerResponse response) {
     response.putHeader(RESOURCE_POLICY, SAME_ORIGIN);
   }
 
-  /** Adds the CORS headers to a normal (not preflight) response. */
+  /// Adds the CORS headers to a normal (not preflight) response.
   void allow(HttpServerRequest request, HttpServerResponse response) {
     String origin = request.headers().get(ORIGIN);
     boolean local = isLocal.test(request);
@@ -119,10 +115,8 @@ public final class Cors {
         && request.headers().contains(ORIGIN);
   }
 
-  /**
-   * Allows the request for any path: a page can read the error of the real request, but not the
-   * error of a preflight.
-   */
+  /// Allows the request for any path: a page can read the error of the real request, but not the
+  /// error of a preflight.
   public static void answerPreflight(HttpServerResponse response) {
     response
         .putHeader("access-control-allow-methods", "GET, HEAD, POST, PUT, DELETE")

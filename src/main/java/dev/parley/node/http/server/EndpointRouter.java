@@ -20,11 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds a vertx-web router from {@link Endpoint}s. The router passes every request to one handler,
- * also one with a wrong path or method, so that each is rate limited and gets the node's own
- * errors.
- */
+/// Builds a vertx-web router from [Endpoint]s. The router passes every request to one handler, also
+/// one with a wrong path or method, so that each is rate limited and gets the node's own errors.
 public final class EndpointRouter {
 
   private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
@@ -55,11 +52,9 @@ public final class EndpointRouter {
     router.route().handler(routing -> refuse(routing, noSuchPath()));
   }
 
-  /**
-   * The router for a server of the node.
-   *
-   * @param endpoints their paths are tried in this order
-   */
+  /// The router for a server of the node.
+  ///
+  /// @param endpoints their paths are tried in this order
   public static Router forServer(
       Vertx vertx, Collection<Endpoint> endpoints, Handler<RoutedRequest> handler) {
     EndpointRouter routes = new EndpointRouter(vertx, false, endpoints, handler);
@@ -68,9 +63,7 @@ public final class EndpointRouter {
     return routes.router;
   }
 
-  /**
-   * A sub-router with all endpoints. It leaves the application's own failures to the application.
-   */
+  /// A sub-router with all endpoints. It leaves the application's own failures to the application.
   public static Router forApplication(Vertx vertx, Handler<RoutedRequest> handler) {
     return new EndpointRouter(vertx, true, List.of(Endpoint.values()), handler).router;
   }
@@ -116,28 +109,22 @@ public final class EndpointRouter {
     routing.next();
   }
 
-  /**
-   * Whether this is a WebSocket upgrade at the prefix without a slash. Peers do not follow
-   * redirects.
-   */
+  /// Whether this is a WebSocket upgrade at the prefix without a slash. Peers do not follow
+  /// redirects.
   private static boolean isUpgradeAtPrefix(RoutingContext routing) {
     return PeerUpgrades.isUpgrade(routing.request())
         && RoutedRequest.prefixOf(routing).equals(routing.request().path());
   }
 
-  /**
-   * Whether the path is the documentation root with a trailing slash, which is redirected because
-   * people type it.
-   */
+  /// Whether the path is the documentation root with a trailing slash, which is redirected because
+  /// people type it.
   private static boolean isDocsWithSlash(RoutingContext routing) {
     return (RoutedRequest.prefixOf(routing) + Endpoint.DOCS.template() + "/")
         .equals(routing.request().path());
   }
 
-  /**
-   * Every request for a service worker gets the node's own, so that it replaces any foreign worker
-   * that was installed at any path.
-   */
+  /// Every request for a service worker gets the node's own, so that it replaces any foreign worker
+  /// that was installed at any path.
   private void sendToWorker(RoutingContext routing) {
     if (hasWorker) {
       handler.handle(new RoutedRequest(routing, isMounted, List.of(Endpoint.WORKER), null, null));
@@ -146,11 +133,9 @@ public final class EndpointRouter {
     }
   }
 
-  /**
-   * Throws for a path with {@code //}, {@code .}, {@code ..} or a final slash. vertx-web would
-   * remove these, but clients sign the path as they send it, and proxies filter it in that form.
-   * Also throws for invalid escapes, which vertx-web would answer by itself.
-   */
+  /// Throws for a path with `//`, `.`, `..` or a final slash. vertx-web would remove these, but
+  /// clients sign the path as they send it, and proxies filter it in that form. Also throws for
+  /// invalid escapes, which vertx-web would answer by itself.
   private static void requirePlainTarget(RoutingContext routing) {
     HttpServerRequest request = routing.request();
     String path = request.path();
@@ -164,7 +149,7 @@ public final class EndpointRouter {
     QueryParameters.requireValidEscapes(request.query());
   }
 
-  /** Handles a request that vertx-web rejected before trying any route. */
+  /// Handles a request that vertx-web rejected before trying any route.
   private void failed(RoutingContext routing) {
     String path = routing.request().path();
     if (path == null || !path.startsWith("/")) {

@@ -20,13 +20,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The public HTTPS URLs that a node had before its current one. A browser keeps an account for one
- * origin, so people need the old URL until they have moved. Thread-safe.
- *
- * <p>The file {@code public-urls} has a line for each URL that has worked, the newest first. The
- * current URL gets its line only when it works too, so a mistyped one displaces none.
- */
+/// The public HTTPS URLs that a node had before its current one. A browser keeps an account for one
+/// origin, so people need the old URL until they have moved. Thread-safe.
+///
+/// The file `public-urls` has a line for each URL that has worked, the newest first. The current
+/// URL gets its line only when it works too, so a mistyped one displaces none.
 public final class FormerUrls {
 
   private static final Logger LOG = LoggerFactory.getLogger(FormerUrls.class);
@@ -47,16 +45,14 @@ public final class FormerUrls {
     this.worked = worked;
   }
 
-  /** Returns an empty URL history, for a node without a public HTTPS URL. */
+  /// Returns an empty URL history, for a node without a public HTTPS URL.
   public static FormerUrls none() {
     return new FormerUrls(null, null, List.of());
   }
 
-  /**
-   * Loads the node's URL history. Blocks on disk I/O.
-   *
-   * @param url the node's current URL
-   */
+  /// Loads the node's URL history. Blocks on disk I/O.
+  ///
+  /// @param url the node's current URL
   public static FormerUrls read(Path data, @Nullable URI url) {
     URI primary = url == null ? null : publicUrl(url.toString());
     if (primary == null || !Files.isDirectory(data)) {
@@ -82,7 +78,7 @@ public final class FormerUrls {
     }
   }
 
-  /** The URL as browsers write it, without a final slash; null unless it is public and HTTPS. */
+  /// The URL as browsers write it, without a final slash; null unless it is public and HTTPS.
   private static @Nullable URI publicUrl(String text) {
     String origin = Cors.originOf(text);
     if (origin == null || !origin.startsWith("https:")) {
@@ -92,17 +88,17 @@ public final class FormerUrls {
     return LocalMachine.isHost(url.getHost()) ? null : url;
   }
 
-  /** Returns the former URLs, newest first. */
+  /// Returns the former URLs, newest first.
   public List<URI> all() {
     return worked.stream().filter(url -> !url.equals(primary)).limit(MAX_URLS).toList();
   }
 
-  /** Returns the former URLs from which users should migrate; empty until the current one works. */
+  /// Returns the former URLs from which users should migrate; empty until the current one works.
   public List<URI> toLeave() {
     return confirmed.future().isComplete() ? all() : List.of();
   }
 
-  /** Succeeds when the current URL may take the place of the former ones. */
+  /// Succeeds when the current URL may take the place of the former ones.
   public Future<Void> replaced() {
     return all().isEmpty() ? Future.succeededFuture() : confirmed.future();
   }
@@ -111,19 +107,19 @@ public final class FormerUrls {
     return all().stream().anyMatch(url -> origin.equals(Cors.originOf(url.toString())));
   }
 
-  /** Notes that the current URL works. Blocks on disk I/O. */
+  /// Notes that the current URL works. Blocks on disk I/O.
   public synchronized void confirmCurrent() {
     if (primary != null && confirmed.tryComplete()) {
       save(Stream.concat(Stream.of(primary), all().stream()).toList());
     }
   }
 
-  /** Removes former URLs. Blocks on disk I/O. */
+  /// Removes former URLs. Blocks on disk I/O.
   public synchronized void forget(List<URI> urls) {
     save(worked.stream().filter(url -> !urls.contains(url)).toList());
   }
 
-  /** Saves the URLs. A failure is only logged, since a node with a full disk must still start. */
+  /// Saves the URLs. A failure is only logged, since a node with a full disk must still start.
   private void save(List<URI> urls) {
     if (urls.equals(worked)) {
       return;

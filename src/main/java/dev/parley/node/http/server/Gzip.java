@@ -11,12 +11,12 @@ import java.util.Locale;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
-/** Compresses responses for clients that accept gzip. */
+/// Compresses responses for clients that accept gzip.
 public final class Gzip {
 
   private Gzip() {}
 
-  /** Whether {@code Accept-Encoding} allows gzip, by name or by {@code *}. */
+  /// Whether `Accept-Encoding` allows gzip, by name or by `*`.
   public static boolean isAccepted(HttpServerRequest request) {
     String accepted = request.getHeader(HttpHeaders.ACCEPT_ENCODING);
     if (accepted == null) {
@@ -35,17 +35,17 @@ public final class Gzip {
     return anything;
   }
 
-  /** Whether a weight such as {@code q=0.000} excludes the encoding. */
+  /// Whether a weight such as `q=0.000` excludes the encoding.
   private static boolean isZero(String weight) {
     return weight.replace(" ", "").matches("q=0(\\.0*)?");
   }
 
-  /** Compresses at the default level, for static files that are compressed once. */
+  /// Compresses at the default level, for static files that are compressed once.
   public static Buffer compress(byte[] content) {
     return compress(content, Deflater.DEFAULT_COMPRESSION);
   }
 
-  /** Compresses at a fast level, for dynamic responses on an event loop. */
+  /// Compresses at a fast level, for dynamic responses on an event loop.
   public static Buffer compressQuickly(byte[] content) {
     return compress(content, Deflater.BEST_SPEED);
   }
@@ -60,7 +60,7 @@ public final class Gzip {
     return Buffer.buffer(compressed.toByteArray());
   }
 
-  /** A gzip stream with a chosen compression level, which the JDK exposes only to subclasses. */
+  /// A gzip stream with a chosen compression level, which the JDK exposes only to subclasses.
   private static final class LeveledStream extends GZIPOutputStream {
 
     LeveledStream(OutputStream out, int level) throws IOException {

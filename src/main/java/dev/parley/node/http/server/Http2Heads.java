@@ -10,16 +10,14 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.util.Map;
 
-/**
- * Counts the memory of the request heads of one HTTP/2 connection in {@link OpenStreams}. They are
- * compressed, so a client needs only a few hundred bytes to fill 100 KiB.
- */
+/// Counts the memory of the request heads of one HTTP/2 connection in [OpenStreams]. They are
+/// compressed, so a client needs only a few hundred bytes to fill 100 KiB.
 final class Http2Heads extends Http2FrameListenerDecorator {
 
-  /** The estimated object overhead of one header. */
+  /// The estimated object overhead of one header.
   private static final int HEADER_BYTES = 256;
 
-  /** The memory multiplier for a path: Vert.x keeps both the raw path and its parts. */
+  /// The memory multiplier for a path: Vert.x keeps both the raw path and its parts.
   private static final int PATH_COPIES = 3;
 
   private final Http2Connection connection;
@@ -37,7 +35,7 @@ final class Http2Heads extends Http2FrameListenerDecorator {
     this.all = all;
   }
 
-  /** Netty's decoder calls this variant for all heads, also for those without a priority. */
+  /// Netty's decoder calls this variant for all heads, also for those without a priority.
   @Override
   public void onHeadersRead(
       ChannelHandlerContext at,
@@ -77,7 +75,7 @@ final class Http2Heads extends Http2FrameListenerDecorator {
     stream.setProperty(key, new Head(headers, headerBytes, pathBytes));
   }
 
-  /** Releases the memory accounted to a request's headers, after they were cleared. */
+  /// Releases the memory accounted to a request's headers, after they were cleared.
   void cleared(int id) {
     Http2Stream stream = connection.stream(id);
     Head head = stream == null ? null : stream.getProperty(key);

@@ -23,28 +23,26 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The limits of one HTTP/2 connection to the node's own server. The times of single requests are
- * limited by {@link BodyReader} and {@link ResponseWriter}.
- */
+/// The limits of one HTTP/2 connection to the node's own server. The times of single requests are
+/// limited by [BodyReader] and [ResponseWriter].
 public final class Http2Limits implements ConnectionActivity {
 
-  /** The flow-control window per stream, which bounds the unread bytes of a body. */
+  /// The flow-control window per stream, which bounds the unread bytes of a body.
   static final int STREAM_WINDOW_BYTES = 65_535;
 
   private static final int CONNECTION_WINDOW_BYTES = 1024 * 1024;
 
   private static final int MAX_STREAMS = 100;
 
-  /** How many streams may be cancelled in {@link #RESET_SECONDS} ("rapid reset"). */
+  /// How many streams may be cancelled in [#RESET_SECONDS] ("rapid reset").
   private static final int MAX_RESETS = 200;
 
   private static final int RESET_SECONDS = 30;
 
-  /** The burst limit on PING, SETTINGS and tiny DATA frames. */
+  /// The burst limit on PING, SETTINGS and tiny DATA frames.
   private static final int MAX_SMALL_FRAMES = 200;
 
-  /** The limit on unsent bytes. HTTP/2 flow control covers response bodies, but not headers. */
+  /// The limit on unsent bytes. HTTP/2 flow control covers response bodies, but not headers.
   private static final int MAX_UNSENT_BYTES = 256 * 1024;
 
   private static final int SMALL_FRAMES_PER_SECOND = 20;
@@ -71,7 +69,7 @@ public final class Http2Limits implements ConnectionActivity {
     this.idleNanos = limits.idle().toNanos();
   }
 
-  /** Sets the limits that Vert.x has options for. */
+  /// Sets the limits that Vert.x has options for.
   public static void announce(HttpServerOptions server) {
     server.setInitialSettings(
         new io.vertx.core.http.Http2Settings()
@@ -84,7 +82,7 @@ public final class Http2Limits implements ConnectionActivity {
     server.setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS);
   }
 
-  /** Watches a connection. Call this when it is opened. */
+  /// Watches a connection. Call this when it is opened.
   public static Http2Limits watch(HttpConnection connection, HttpLimits limits, OpenStreams all) {
     ChannelPipeline pipeline = Channels.of(connection).pipeline();
     // Remove Netty's idle timeout: it would close a quiet event stream, and any ping would reset
@@ -99,12 +97,12 @@ public final class Http2Limits implements ConnectionActivity {
     return watch;
   }
 
-  /** The limits of a request's connection; null on the server of an application. */
+  /// The limits of a request's connection; null on the server of an application.
   static @Nullable Http2Limits of(HttpServerRequest request) {
     return Channels.of(request.connection()).attr(KEY).get();
   }
 
-  /** Frees the headers of a request to the node's own server, whose response may last long. */
+  /// Frees the headers of a request to the node's own server, whose response may last long.
   public static void clearHeaders(HttpServerRequest request) {
     request.headers().clear();
     Http2Limits connection = of(request);
@@ -126,10 +124,8 @@ public final class Http2Limits implements ConnectionActivity {
     context.channel().closeFuture().addListener(_ -> check.cancel(false));
   }
 
-  /**
-   * Makes Vert.x drop the client's SETTINGS, which may hold any number of unknown entries. Netty
-   * has already applied them.
-   */
+  /// Makes Vert.x drop the client's SETTINGS, which may hold any number of unknown entries. Netty
+  /// has already applied them.
   private void forgetFirstSettings() {
     try {
       codec.decoder().frameListener().onSettingsRead(context, new Http2Settings());
@@ -156,7 +152,7 @@ public final class Http2Limits implements ConnectionActivity {
     return ip;
   }
 
-  /** Resets a stream even after its response has ended, which Vert.x does not allow. */
+  /// Resets a stream even after its response has ended, which Vert.x does not allow.
   void reset(HttpServerRequest request, Http2Error reason) {
     int stream = Channels.streamId(request);
     if (codec.connection().stream(stream) != null) {
@@ -165,7 +161,7 @@ public final class Http2Limits implements ConnectionActivity {
     }
   }
 
-  /** Closes the connection with all its streams, after the frames that are being read. */
+  /// Closes the connection with all its streams, after the frames that are being read.
   void close() {
     if (!isClosing) {
       isClosing = true;
@@ -177,7 +173,7 @@ public final class Http2Limits implements ConnectionActivity {
     check = context.executor().schedule(this::check, nanos, TimeUnit.NANOSECONDS);
   }
 
-  /** Closes the connection if it has no requests, or if the client has stopped reading. */
+  /// Closes the connection if it has no requests, or if the client has stopped reading.
   private void check() {
     long unsent = context.channel().bytesBeforeWritable();
     long quiet = System.nanoTime() - lastEnd;
@@ -219,7 +215,7 @@ public final class Http2Limits implements ConnectionActivity {
     }
   }
 
-  /** Limits the frames that take much more memory than their size: as a response, or in a queue. */
+  /// Limits the frames that take much more memory than their size: as a response, or in a queue.
   private final class SmallFrames extends Http2FrameListenerDecorator {
 
     private final TokenBucket frames =

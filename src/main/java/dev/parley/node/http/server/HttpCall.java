@@ -22,17 +22,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request that {@link RequestPipeline} has admitted, with its whole body. It names no user: only
- * authentication adds one. Immutable.
- */
+/// A request that [RequestPipeline] has admitted, with its whole body. It names no user: only
+/// authentication adds one. Immutable.
 public class HttpCall {
 
   private static final CharSequence JSON = HttpHeaders.createOptimized("application/json");
 
   private static final CharSequence BINARY = HttpHeaders.createOptimized(BodyReader.BINARY);
 
-  /** The smallest response that is compressed; shorter ones fit into a few packets anyway. */
+  /// The smallest response that is compressed; shorter ones fit into a few packets anyway.
   private static final int MIN_GZIP_BYTES = 4_096;
 
   private final HttpExchange exchange;
@@ -60,7 +58,7 @@ public class HttpCall {
     return body;
   }
 
-  /** The decoded parameter of the path. */
+  /// The decoded parameter of the path.
   public @Nullable String parameter() {
     return parameter;
   }
@@ -81,7 +79,7 @@ public class HttpCall {
     return exchange.response();
   }
 
-  /** The BLAKE3 hash of the body, which a request's signature covers. */
+  /// The BLAKE3 hash of the body, which a request's signature covers.
   public Hash bodyHash() {
     Hash known = exchange.bodyHash();
     return known == null ? Hash.of(Blake3.hash(body)) : known;
@@ -107,30 +105,28 @@ public class HttpCall {
     }
   }
 
-  /** Parses the query string, and throws as {@link #validateQuery} does. */
+  /// Parses the query string, and throws as [#validateQuery] does.
   public QueryParameters query() {
     return new QueryParameters(request().query(), endpoint.query());
   }
 
-  /** Throws an {@link HttpError} if a query parameter is unknown, repeated or wrongly escaped. */
+  /// Throws an [HttpError] if a query parameter is unknown, repeated or wrongly escaped.
   public void validateQuery() {
     query();
   }
 
-  /**
-   * Validates the query and the value of {@code wait}. For handlers that read the value only when
-   * they respond, which is too late to refuse the request.
-   */
+  /// Validates the query and the value of `wait`. For handlers that read the value only when they
+  /// respond, which is too late to refuse the request.
   public void validateWaitParameter() {
     query().waitUntil();
   }
 
-  /** Runs a later step of the work, and responds with an error if it throws. */
+  /// Runs a later step of the work, and responds with an error if it throws.
   public void run(Runnable step) {
     exchange.run(step);
   }
 
-  /** Continues with the result of a future, or responds with its failure. */
+  /// Continues with the result of a future, or responds with its failure.
   public <T> void then(Future<T> future, Consumer<T> next) {
     future.onComplete(result -> {
       if (result.succeeded()) {
@@ -141,7 +137,7 @@ public class HttpCall {
     });
   }
 
-  /** Responds with JSON that no other call uses. */
+  /// Responds with JSON that no other call uses.
   public void answer(int status, JsonWriter json) {
     response().putHeader(HttpHeaders.CONTENT_TYPE, JSON);
     response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
@@ -154,25 +150,25 @@ public class HttpCall {
     }
   }
 
-  /** Responds with encrypted bytes, which no compression would shorten. */
+  /// Responds with encrypted bytes, which no compression would shorten.
   public void answer(Bytes content) {
     response().putHeader(HttpHeaders.CONTENT_TYPE, BINARY);
     response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
     end(200, Buffers.wrap(content.view()));
   }
 
-  /** Responds with 204. */
+  /// Responds with 204.
   public void answerNothing() {
     response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
     end(204, null);
   }
 
-  /** Responds with an error whose JSON has additional fields. */
+  /// Responds with an error whose JSON has additional fields.
   public void refuse(HttpError error, JsonWriter problem) {
     exchange.fail(error, problem);
   }
 
-  /** Responds with a body. The caller has already set the headers. */
+  /// Responds with a body. The caller has already set the headers.
   public void end(int status, @Nullable Buffer content) {
     exchange.end(status, content);
   }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A request and its response, which is sent once. Confined to one event loop. */
+/// A request and its response, which is sent once. Confined to one event loop.
 public final class HttpExchange {
 
   private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
@@ -30,7 +30,7 @@ public final class HttpExchange {
   private static final CharSequence PROBLEM =
       HttpHeaders.createOptimized("application/problem+json");
 
-  /** The authentication scheme, which RFC 9110 requires in a 401. */
+  /// The authentication scheme, which RFC 9110 requires in a 401.
   private static final CharSequence SCHEME = HttpHeaders.createOptimized("Parley");
 
   public static final CharSequence NO_STORE = HttpHeaders.createOptimized("no-store");
@@ -60,9 +60,7 @@ public final class HttpExchange {
     this(routed.request(), routed, writer, metrics, missingStore);
   }
 
-  /**
-   * @param routed null for a request that cannot be read, and so has no path
-   */
+  /// @param routed null for a request that cannot be read, and so has no path
   HttpExchange(
       HttpServerRequest request,
       @Nullable RoutedRequest routed,
@@ -90,45 +88,43 @@ public final class HttpExchange {
     return requireNonNull(routed);
   }
 
-  /** See {@link RoutedRequest#ownsConnection}. */
+  /// See [RoutedRequest#ownsConnection].
   public boolean ownsConnection() {
     return routed == null || routed.ownsConnection();
   }
 
-  /** Whether the connection belongs to an application, so that the node must not change it. */
+  /// Whether the connection belongs to an application, so that the node must not change it.
   public boolean isMounted() {
     return routed != null && routed.isMounted();
   }
 
-  /**
-   * Runs an action when the response has ended, or the client has disconnected. It misses a
-   * disconnect that has already happened, which {@link #run} rules out for a GET.
-   */
+  /// Runs an action when the response has ended, or the client has disconnected. It misses a
+  /// disconnect that has already happened, which [#run] rules out for a GET.
   public void onClose(Runnable action) {
     routed().routing().addEndHandler(_ -> action.run());
   }
 
-  /** Ends a streamed response. */
+  /// Ends a streamed response.
   public Future<Void> endStream(Buffer last) {
     return ResponseWriter.end(request, last);
   }
 
-  /** Stops sending to a client that is too slow. Other requests of an HTTP/2 connection go on. */
+  /// Stops sending to a client that is too slow. Other requests of an HTTP/2 connection go on.
   public void abort() {
     ResponseWriter.abort(request);
   }
 
-  /** Whether the application has responded in the node's place, for instance after a timeout. */
+  /// Whether the application has responded in the node's place, for instance after a timeout.
   public boolean isAnsweredByApplication() {
     return !ended && isMounted() && response().headWritten();
   }
 
-  /** Sets the endpoint under which the exchange is counted and logged. */
+  /// Sets the endpoint under which the exchange is counted and logged.
   void endpoint(Endpoint matched) {
     this.endpoint = matched;
   }
 
-  /** Sets the memory that is released when the client has received the response. */
+  /// Sets the memory that is released when the client has received the response.
   void memory(MemoryBudget.Lease lease) {
     this.memory = lease;
   }
@@ -137,27 +133,27 @@ public final class HttpExchange {
     return requireNonNull(memory);
   }
 
-  /** Sets the action that runs just before the response is sent. */
+  /// Sets the action that runs just before the response is sent.
   void onEnd(Runnable action) {
     this.onEnd = action;
   }
 
-  /** Sets the action that runs if the response is an error. */
+  /// Sets the action that runs if the response is an error.
   public void onError(Consumer<ErrorCode> action) {
     this.onError = action;
   }
 
-  /** Sets the action that runs for each record that the request stores, or finds stored. */
+  /// Sets the action that runs for each record that the request stores, or finds stored.
   public void onWrite(Consumer<SignedRecord> action) {
     this.onWrite = action;
   }
 
-  /** Reports a record that the request has stored or found stored. Call it before responding. */
+  /// Reports a record that the request has stored or found stored. Call it before responding.
   public void wrote(SignedRecord record) {
     onWrite.accept(record);
   }
 
-  /** The hash of a long body, which a worker has computed; null for any other. */
+  /// The hash of a long body, which a worker has computed; null for any other.
   @Nullable Hash bodyHash() {
     return bodyHash;
   }
@@ -166,7 +162,7 @@ public final class HttpExchange {
     this.bodyHash = hash;
   }
 
-  /** Whether access control has found that an operator signed the request. */
+  /// Whether access control has found that an operator signed the request.
   public boolean isOfOperator() {
     return isOfOperator;
   }
@@ -175,7 +171,7 @@ public final class HttpExchange {
     isOfOperator = true;
   }
 
-  /** Frees the memory and the in-flight slot of a request that may wait for a long time. */
+  /// Frees the memory and the in-flight slot of a request that may wait for a long time.
   public void free() {
     memory().release();
     requireNonNull(onEnd).run();
@@ -186,10 +182,8 @@ public final class HttpExchange {
     return ended;
   }
 
-  /**
-   * Runs a step, and responds with an error if it throws. Every asynchronous stage continues here,
-   * so no stream, poll or download starts for a client that has gone. A write still completes.
-   */
+  /// Runs a step, and responds with an error if it throws. Every asynchronous stage continues here,
+  /// so no stream, poll or download starts for a client that has gone. A write still completes.
   public void run(Runnable step) {
     if (span == null) {
       runOrFail(step);
@@ -223,7 +217,7 @@ public final class HttpExchange {
     fail(error, error.toJson());
   }
 
-  /** Responds with an error whose JSON has additional fields. */
+  /// Responds with an error whose JSON has additional fields.
   void fail(HttpError error, JsonWriter problem) {
     if (isAnsweredByApplication()) {
       abandon();
@@ -247,7 +241,7 @@ public final class HttpExchange {
     end(code.status(), Buffer.buffer(problem.toBytes()));
   }
 
-  /** The error for a failed step. Logs the failure, unless it is a refusal by the store. */
+  /// The error for a failed step. Logs the failure, unless it is a refusal by the store.
   public HttpError errorFor(Throwable failure) {
     HttpError error = HttpError.ofStore(failure);
     if (error == null) {
@@ -269,7 +263,7 @@ public final class HttpExchange {
     return HttpError.because(ErrorCode.INTERNAL, "the node's log says why, at request " + id);
   }
 
-  /** Sends the response, unless one was sent. */
+  /// Sends the response, unless one was sent.
   public void end(int status, @Nullable Buffer content) {
     if (isAnsweredByApplication()) {
       abandon();
@@ -279,15 +273,14 @@ public final class HttpExchange {
     }
   }
 
-  /**
-   * Begins a streamed response. The first write sends its head. The caller must release the memory.
-   */
+  /// Begins a streamed response. The first write sends its head. The caller must release the
+  /// memory.
   public void begin(int status) {
     settle(status);
     writer.begin(request, status);
   }
 
-  /** Ends an exchange whose connection switches to another protocol, which sends the response. */
+  /// Ends an exchange whose connection switches to another protocol, which sends the response.
   void switchProtocols() {
     response().setStatusCode(101);
     settle(101);
@@ -311,7 +304,7 @@ public final class HttpExchange {
     }
   }
 
-  /** Ends without a response: the client has disconnected, or the application has responded. */
+  /// Ends without a response: the client has disconnected, or the application has responded.
   public void abandon() {
     if (ended) {
       return;

@@ -2,19 +2,17 @@ package dev.parley.node.http.server;
 
 import java.time.Duration;
 
-/**
- * Limits of the HTTP server, for all event loops together. Immutable.
- *
- * @param memoryBytes memory for requests and responses, from a body's first byte until the client
- *     has the response, a fifth of the heap; above it requests wait for up to 5 s, then 503
- * @param inFlight complete requests without a response, 2 400; above it 503
- * @param connections open connections, 50 000, or fewer if the heap is small; above it a new one
- *     replaces an idle one
- * @param connectionsPerIp the same for one IPv4 address or IPv6 /64, 1 000; not behind a trusted
- *     proxy
- * @param idle time after which a silent connection is closed, 30 s
- * @param request time that a request may take to arrive, 10 s; then 408
- */
+/// Limits of the HTTP server, for all event loops together. Immutable.
+///
+/// @param memoryBytes memory for requests and responses, from a body's first byte until the client
+///   has the response, a fifth of the heap; above it requests wait for up to 5 s, then 503
+/// @param inFlight complete requests without a response, 2 400; above it 503
+/// @param connections open connections, 50 000, or fewer if the heap is small; above it a new one
+///   replaces an idle one
+/// @param connectionsPerIp the same for one IPv4 address or IPv6 /64, 1 000; not behind a trusted
+///   proxy
+/// @param idle time after which a silent connection is closed, 30 s
+/// @param request time that a request may take to arrive, 10 s; then 408
 public record HttpLimits(
     long memoryBytes,
     int inFlight,
@@ -23,27 +21,27 @@ public record HttpLimits(
     Duration idle,
     Duration request) {
 
-  /** The maximum size of a JSON body in a request; above it 413. */
+  /// The maximum size of a JSON body in a request; above it 413.
   public static final int BODY_BYTES = 256 * 1024;
 
-  /** The maximum size of the headers; above it 431. */
+  /// The maximum size of the headers; above it 431.
   static final int HEADER_BYTES = 8 * 1024;
 
-  /** The maximum length of the request line; above it 414. */
+  /// The maximum length of the request line; above it 414.
   static final int URI_BYTES = 4 * 1024;
 
-  /** The heap usage of an idle connection, with or without an event stream. */
+  /// The heap usage of an idle connection, with or without an event stream.
   public static final int CONNECTION_BYTES = 6 * 1024;
 
-  /** The heap that an idle connection uses with TLS and HTTP/2. */
+  /// The heap that an idle connection uses with TLS and HTTP/2.
   public static final int TLS_CONNECTION_BYTES = 24 * 1024;
 
   private static final long HEAP = Runtime.getRuntime().maxMemory();
 
-  /** The heap that a node needs without clients, with peers and a busy writer. */
+  /// The heap that a node needs without clients, with peers and a busy writer.
   public static final long NODE_BYTES = 64 << 20;
 
-  /** The share of the heap for open connections. */
+  /// The share of the heap for open connections.
   private static final long CONNECTIONS_HEAP = Math.max(HEAP / 5, (HEAP - NODE_BYTES) / 5 * 2);
 
   public HttpLimits {
@@ -81,18 +79,18 @@ public record HttpLimits(
     return new HttpLimits(memoryBytes, inFlight, connections, connectionsPerIp, idle, request);
   }
 
-  /** These limits, with no more connections than fit into the heap if they use TLS. */
+  /// These limits, with no more connections than fit into the heap if they use TLS.
   public HttpLimits forTls() {
     int fitting = (int) Math.min(connections, CONNECTIONS_HEAP / TLS_CONNECTION_BYTES);
     return withConnections(fitting, connectionsPerIp);
   }
 
-  /** How many connections may be in their TLS handshake, besides the open ones. */
+  /// How many connections may be in their TLS handshake, besides the open ones.
   public int handshakes() {
     return Math.max(16, connections / 8);
   }
 
-  /** The limits of one of several event loops: its share of memory, requests and connections. */
+  /// The limits of one of several event loops: its share of memory, requests and connections.
   public HttpLimits dividedBy(int loops) {
     return withMemoryBytes(Math.max(1, memoryBytes / loops))
         .withInFlight(share(inFlight, loops))

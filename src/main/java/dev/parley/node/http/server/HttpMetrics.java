@@ -26,18 +26,16 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Metrics of the HTTP server, shared by all event loops. Every label has a fixed set of values, so
- * clients cannot create new time series.
- */
+/// Metrics of the HTTP server, shared by all event loops. Every label has a fixed set of values, so
+/// clients cannot create new time series.
 public final class HttpMetrics {
 
-  /** The label of requests for which there is no endpoint. */
+  /// The label of requests for which there is no endpoint.
   private static final String UNKNOWN = "none";
 
   private static final int STATUSES = 600;
 
-  /** The placeholder statistics of an unresponsive store. */
+  /// The placeholder statistics of an unresponsive store.
   public static final StoreStats NO_STORE =
       new StoreStats(Collections.nCopies(Domain.values().length, 0L), 0, 0, 0, 0, false, List.of());
 
@@ -56,9 +54,7 @@ public final class HttpMetrics {
   private volatile List<Warning> network = List.of();
   private volatile List<Problem> problems = List.of();
 
-  /**
-   * @param memoryBytes the limit for all requests and responses
-   */
+  /// @param memoryBytes the limit for all requests and responses
   public HttpMetrics(MeterRegistry registry, long memoryBytes) {
     this.registry = registry;
     for (int i = 0; i < timers.length; i++) {
@@ -132,12 +128,12 @@ public final class HttpMetrics {
     return connections;
   }
 
-  /** Counts an idle connection that a new one replaced. */
+  /// Counts an idle connection that a new one replaced.
   void connectionReplaced() {
     replaced.increment();
   }
 
-  /** Counts a new connection that was closed, because no other was idle. */
+  /// Counts a new connection that was closed, because no other was idle.
   public void connectionRefused() {
     refusedConnections.increment();
   }
@@ -150,7 +146,7 @@ public final class HttpMetrics {
         .register(registry);
   }
 
-  /** Sets the values of the store for the next scrape. */
+  /// Sets the values of the store for the next scrape.
   public void store(StoreStats stats, StoreCondition newCondition) {
     this.store = stats;
     this.condition = newCondition;
@@ -233,19 +229,17 @@ public final class HttpMetrics {
         .register(registry);
   }
 
-  /** Sets the warnings of the network for the next scrape. */
+  /// Sets the warnings of the network for the next scrape.
   public void network(List<Warning> warnings) {
     this.network = warnings;
   }
 
-  /** Sets the result of the last health check for the next scrape. */
+  /// Sets the result of the last health check for the next scrape.
   public void problems(List<Problem> found) {
     this.problems = found;
   }
 
-  /**
-   * The components' own warnings are read at each scrape, so they do not wait for a health check.
-   */
+  /// The components' own warnings are read at each scrape, so they do not wait for a health check.
   private boolean warns(Problem.Code code) {
     return problems.stream().anyMatch(problem -> problem.code() == code)
         || Stream.concat(store.warnings().stream(), network.stream())

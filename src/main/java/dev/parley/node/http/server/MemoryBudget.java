@@ -16,32 +16,30 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Limits the memory that requests and responses of one event loop use together. Requests that get
- * none wait in a fair queue: round robin by IP address, and by user within an address. A user's
- * small requests overtake the large ones, and those without a long body overtake those with one.
- *
- * <p>Shares are dynamic thresholds: an IP address may take as much memory as remains free
- * afterwards, and each of its users as much as remains of the address's share. So one address alone
- * gets half of the memory, and some memory is always free for a small request.
- */
+/// Limits the memory that requests and responses of one event loop use together. Requests that get
+/// none wait in a fair queue: round robin by IP address, and by user within an address. A user's
+/// small requests overtake the large ones, and those without a long body overtake those with one.
+///
+/// Shares are dynamic thresholds: an IP address may take as much memory as remains free afterwards,
+/// and each of its users as much as remains of the address's share. So one address alone gets half
+/// of the memory, and some memory is always free for a small request.
 public final class MemoryBudget {
 
-  /** The smallest lease: a request's head, and the server's objects for it. */
+  /// The smallest lease: a request's head, and the server's objects for it.
   static final int MIN_BYTES = 16 * 1024;
 
   private static final long MAX_WAIT_NANOS = 5_000_000_000L;
 
-  /** A client without progress for this long is disconnected if others wait for memory. */
+  /// A client without progress for this long is disconnected if others wait for memory.
   private static final long STALL_NANOS = 2_000_000_000L;
 
-  /** A stalled client that holds less memory than this is not disconnected. */
+  /// A stalled client that holds less memory than this is not disconnected.
   private static final int MIN_STALLED_BYTES = 4 * MIN_BYTES;
 
-  /** A request that needs more memory than this is large. */
+  /// A request that needs more memory than this is large.
   private static final int SMALL_BYTES = 8 * MIN_BYTES;
 
-  /** The maximum number of waiting requests that are tried in one pass. */
+  /// The maximum number of waiting requests that are tried in one pass.
   private static final int MAX_TRIED = 32;
 
   private final long total;
@@ -51,26 +49,26 @@ public final class MemoryBudget {
   private final Gauges gauges;
   private final Map<Object, Address> addresses = new HashMap<>();
 
-  /** Addresses with waiting requests, in round-robin order. */
+  /// Addresses with waiting requests, in round-robin order.
   private final Deque<Address> turns = new ArrayDeque<>();
 
-  /** Waiting leases in the order of arrival. Leases that no longer wait are removed lazily. */
+  /// Waiting leases in the order of arrival. Leases that no longer wait are removed lazily.
   private final Deque<Lease> arrivals = new ArrayDeque<>();
 
-  /** Leases that depend on the speed of a client, oldest progress first. */
+  /// Leases that depend on the speed of a client, oldest progress first.
   private final Set<Lease> transfers = new LinkedHashSet<>();
 
   private long used;
 
-  /** Memory for long bodies that have not arrived yet. */
+  /// Memory for long bodies that have not arrived yet.
   private long arriving;
 
   private int waiting;
 
-  /** Whether memory that becomes free is kept for one waiting request. */
+  /// Whether memory that becomes free is kept for one waiting request.
   private boolean isDisplacing;
 
-  /** Metrics of all event loops together. */
+  /// Metrics of all event loops together.
   record Gauges(AtomicLong used, AtomicInteger waiting, AtomicLong refused) {
 
     Gauges() {
@@ -78,10 +76,8 @@ public final class MemoryBudget {
     }
   }
 
-  /**
-   * @param maxWaiting how many requests may wait; above it, one request of the address with the
-   *     most waiting requests is rejected
-   */
+  /// @param maxWaiting how many requests may wait; above it, one request of the address with the
+  ///   most waiting requests is rejected
   MemoryBudget(long total, int maxWaiting, LongSupplier nanoTime, Gauges gauges) {
     this.total = total;
     this.minBytes = (int) Math.max(MIN_BYTES, total / 2_048);
@@ -90,16 +86,14 @@ public final class MemoryBudget {
     this.gauges = gauges;
   }
 
-  /**
-   * Takes memory without waiting.
-   *
-   * @param ip the client's IP address
-   * @param user the claimed (unverified) user
-   * @param bytes a lower estimate
-   * @param body whether the request has a body. Long bodies get at most half of all memory, so that
-   *     slow senders cannot starve readers
-   * @return null if there is not enough, or it must wait behind other requests of this user
-   */
+  /// Takes memory without waiting.
+  ///
+  /// @param ip the client's IP address
+  /// @param user the claimed (unverified) user
+  /// @param bytes a lower estimate
+  /// @param body whether the request has a body. Long bodies get at most half of all memory, so
+  ///   that slow senders cannot starve readers
+  /// @return null if there is not enough, or it must wait behind other requests of this user
   @Nullable Lease take(Object ip, @Nullable Object user, long bytes, boolean body) {
     User owner = user(ip, user);
     Lease lease = new Lease(owner, bytes, body, null, null);
@@ -111,12 +105,10 @@ public final class MemoryBudget {
     return null;
   }
 
-  /**
-   * Waits for memory.
-   *
-   * @param granted run when there is enough
-   * @param refused run if there is not enough in time, or too many requests wait
-   */
+  /// Waits for memory.
+  ///
+  /// @param granted run when there is enough
+  /// @param refused run if there is not enough in time, or too many requests wait
   Lease queue(
       Object ip,
       @Nullable Object user,
@@ -139,7 +131,7 @@ public final class MemoryBudget {
     return address.users.computeIfAbsent(user, key -> new User(address, key));
   }
 
-  /** Rejects requests that waited too long, and disconnects slow clients. Call it regularly. */
+  /// Rejects requests that waited too long, and disconnects slow clients. Call it regularly.
   void tick() {
     long now = nanoTime.getAsLong();
     while (!arrivals.isEmpty()
@@ -167,7 +159,7 @@ public final class MemoryBudget {
     return used;
   }
 
-  /** Number of IP addresses that have or wait for memory. */
+  /// Number of IP addresses that have or wait for memory.
   int addresses() {
     return addresses.size();
   }
@@ -217,7 +209,7 @@ public final class MemoryBudget {
     gauges.waiting.decrementAndGet();
   }
 
-  /** Gives free memory to waiting requests: each address in turn, and within it each user. */
+  /// Gives free memory to waiting requests: each address in turn, and within it each user.
   private void serve() {
     for (int tried = 0; waiting > 0 && !isDisplacing && tried < MAX_TRIED; tried++) {
       Address address = turns.poll();
@@ -232,7 +224,7 @@ public final class MemoryBudget {
     }
   }
 
-  /** Evicts the last request of the user with the longest queue, unless that is {@code asking}. */
+  /// Evicts the last request of the user with the longest queue, unless that is `asking`.
   private boolean makesRoom(User asking) {
     Address most = asking.address;
     for (Address address : turns) {
@@ -269,11 +261,9 @@ public final class MemoryBudget {
     }
   }
 
-  /**
-   * Makes room for a long body by disconnecting slow senders of addresses that have more. A body is
-   * read before its signature is checked, so anybody can send many of them just fast enough not to
-   * stall.
-   */
+  /// Makes room for a long body by disconnecting slow senders of addresses that have more. A body
+  /// is read before its signature is checked, so anybody can send many of them just fast enough not
+  /// to stall.
   private void displaceFor(Lease lease, long now) {
     isDisplacing = true;
     try {
@@ -295,10 +285,8 @@ public final class MemoryBudget {
     }
   }
 
-  /**
-   * Picks a slow upload to evict from the IP address with the most, provided that it retains {@code
-   * kept} bytes of other uploads. This keeps two addresses from evicting each other in turn.
-   */
+  /// Picks a slow upload to evict from the IP address with the most, provided that it retains
+  /// `kept` bytes of other uploads. This keeps two addresses from evicting each other in turn.
   private @Nullable Lease slowBodyAbove(long kept, long now) {
     Lease found = null;
     for (Lease lease : transfers) {
@@ -313,7 +301,7 @@ public final class MemoryBudget {
     return found;
   }
 
-  /** Memory and waiting requests of one IP address. */
+  /// Memory and waiting requests of one IP address.
   private static final class Address {
 
     private final Object key;
@@ -328,7 +316,7 @@ public final class MemoryBudget {
     }
   }
 
-  /** Memory and waiting requests of one user of an address. */
+  /// Memory and waiting requests of one user of an address.
   private static final class User {
 
     private final Address address;
@@ -342,7 +330,7 @@ public final class MemoryBudget {
       this.key = key;
     }
 
-    /** How many of the waiting requests come before this one. */
+    /// How many of the waiting requests come before this one.
     private int placeOf(Lease lease) {
       int place = waiting.size();
       while (place > 0 && waiting.get(place - 1).rank > lease.rank) {
@@ -352,12 +340,12 @@ public final class MemoryBudget {
     }
   }
 
-  /** Memory of one request, or its place in the queue. */
+  /// Memory of one request, or its place in the queue.
   public final class Lease {
 
     private final User user;
 
-    /** Among the requests of a user, the lowest rank is served first. */
+    /// Among the requests of a user, the lowest rank is served first.
     private final int rank;
 
     private @Nullable Runnable granted;
@@ -385,7 +373,7 @@ public final class MemoryBudget {
       this.refused = refused;
     }
 
-    /** Replaces the estimate by the actual size. Never waits. */
+    /// Replaces the estimate by the actual size. Never waits.
     public void resize(long needed) {
       if (holds) {
         arrived();
@@ -398,11 +386,9 @@ public final class MemoryBudget {
       }
     }
 
-    /**
-     * Starts to watch the client for stalls: from now on the lease depends on its speed.
-     *
-     * @param onStall run if the client is too slow while others wait
-     */
+    /// Starts to watch the client for stalls: from now on the lease depends on its speed.
+    ///
+    /// @param onStall run if the client is too slow while others wait
     public void startTransfer(Runnable onStall) {
       if (holds && bytes >= MIN_STALLED_BYTES) {
         stalled = onStall;
@@ -411,7 +397,7 @@ public final class MemoryBudget {
       }
     }
 
-    /** Notes that the client has sent or received another large piece. */
+    /// Notes that the client has sent or received another large piece.
     public void progress() {
       if (stalled != null) {
         since = nanoTime.getAsLong();
@@ -420,7 +406,7 @@ public final class MemoryBudget {
       }
     }
 
-    /** Notes that the client has sent everything. */
+    /// Notes that the client has sent everything.
     void endTransfer() {
       arrived();
       if (stalled != null) {
@@ -429,7 +415,7 @@ public final class MemoryBudget {
       }
     }
 
-    /** Returns the memory, or leaves the queue. A second call does nothing. */
+    /// Returns the memory, or leaves the queue. A second call does nothing.
     public void release() {
       endTransfer();
       if (waits) {
@@ -446,10 +432,8 @@ public final class MemoryBudget {
       }
     }
 
-    /**
-     * Reserves memory for another response to the same client; returns null if the budget is
-     * exhausted.
-     */
+    /// Reserves memory for another response to the same client; returns null if the budget is
+    /// exhausted.
     public @Nullable Lease again() {
       return MemoryBudget.this.take(user.address.key, user.key, 0, false);
     }
@@ -482,9 +466,7 @@ public final class MemoryBudget {
       decide(requireNonNull(refused));
     }
 
-    /**
-     * Runs a callback and clears both, because the lease stays in {@link #arrivals} for a while.
-     */
+    /// Runs a callback and clears both, because the lease stays in [#arrivals] for a while.
     private void decide(Runnable next) {
       granted = null;
       refused = null;

@@ -4,10 +4,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Logs that the store does not respond, at most once a minute, since every request fails then.
- * Confined to one event loop.
- */
+/// Logs that the store does not respond, at most once a minute, since every request fails then.
+/// Confined to one event loop.
 public final class MissingStoreLog {
 
   private static final Logger LOG = LoggerFactory.getLogger(MissingStoreLog.class);

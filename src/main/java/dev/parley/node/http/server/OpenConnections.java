@@ -12,25 +12,22 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Limits the open connections of one event loop, in total and per IP address. At the limit, a new
- * connection replaces an idle one, whose client can connect again when it needs to.
- *
- * <p>Once a member of a private network has signed a request, its connection counts for the member
- * and no longer for the IP address. So the limit can be low, although many people share an address.
- */
+/// Limits the open connections of one event loop, in total and per IP address. At the limit, a new
+/// connection replaces an idle one, whose client can connect again when it needs to.
+///
+/// Once a member of a private network has signed a request, its connection counts for the member
+/// and no longer for the IP address. So the limit can be low, although many people share an
+/// address.
 public final class OpenConnections {
 
-  /** Only this many of the oldest connections are searched for an idle one. */
+  /// Only this many of the oldest connections are searched for an idle one.
   private static final int MAX_SEARCHED = 32;
 
-  /** The connections attributed to one member; further ones count towards the per-IP limit. */
+  /// The connections attributed to one member; further ones count towards the per-IP limit.
   private static final int MAX_OF_MEMBER = 64;
 
-  /**
-   * Marks a connection that counts towards its IP address's limit, because no member has
-   * authenticated on it.
-   */
+  /// Marks a connection that counts towards its IP address's limit, because no member has
+  /// authenticated on it.
   private static final AttributeKey<Client> ANONYMOUS =
       AttributeKey.valueOf(OpenConnections.class, "anonymous");
 
@@ -45,7 +42,7 @@ public final class OpenConnections {
     private final HttpConnection connection;
     private final ConnectionActivity activity;
 
-    /** The IP address or member whose limit this connection counts towards. */
+    /// The IP address or member whose limit this connection counts towards.
     private Object owner;
 
     Client(HttpConnection connection, Object ip, ConnectionActivity activity) {
@@ -78,10 +75,8 @@ public final class OpenConnections {
     this.metrics = metrics;
   }
 
-  /**
-   * Registers a new connection. At a limit it evicts an idle one, or else one of the owner with the
-   * most, which may be the new one.
-   */
+  /// Registers a new connection. At a limit it evicts an idle one, or else one of the owner with
+  /// the most, which may be the new one.
   public void opened(HttpConnection connection, Object ip, ConnectionActivity activity) {
     Client client = new Client(connection, ip, activity);
     Set<Client> same = byOwner.computeIfAbsent(ip, _ -> new LinkedHashSet<>());
@@ -115,7 +110,7 @@ public final class OpenConnections {
     }
   }
 
-  /** Attributes a connection to an authenticated member. Call it on the connection's event loop. */
+  /// Attributes a connection to an authenticated member. Call it on the connection's event loop.
   public static void usedBy(HttpConnection connection, Address member) {
     Client client = Channels.of(connection).attr(ANONYMOUS).get();
     if (client != null) {
@@ -130,7 +125,7 @@ public final class OpenConnections {
     }
   }
 
-  /** The connections of the IP address or member that has the most. */
+  /// The connections of the IP address or member that has the most.
   private Set<Client> most() {
     Set<Client> most = Set.of();
     for (Set<Client> same : byOwner.values()) {
@@ -139,7 +134,7 @@ public final class OpenConnections {
     return most;
   }
 
-  /** Finds the connection that was idle for longest among the oldest ones; null if all are busy. */
+  /// Finds the connection that was idle for longest among the oldest ones; null if all are busy.
   private static @Nullable Client idle(Set<Client> clients) {
     Client longest = null;
     int left = MAX_SEARCHED;

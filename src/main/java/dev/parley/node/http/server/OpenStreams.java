@@ -5,32 +5,24 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Limits the HTTP/2 streams of one event loop, and the memory of their request headers. No other
- * limit covers a stream whose client never reads its error, or the headers of a queued request. At
- * a limit, the heaviest connection of the heaviest IP address is closed.
- */
+/// Limits the HTTP/2 streams of one event loop, and the memory of their request headers. No other
+/// limit covers a stream whose client never reads its error, or the headers of a queued request. At
+/// a limit, the heaviest connection of the heaviest IP address is closed.
 public final class OpenStreams {
 
-  /**
-   * The minimum budget for request headers, which lets a browser load the web client even with a
-   * small heap.
-   */
+  /// The minimum budget for request headers, which lets a browser load the web client even with a
+  /// small heap.
   private static final long MIN_HEAD_BYTES = 1024 * 1024;
 
   private final HttpMetrics metrics;
   private final Shares streams;
   private final Shares heads;
 
-  /**
-   * The memory of all request headers, including those of closing connections, which is not free
-   * yet.
-   */
+  /// The memory of all request headers, including those of closing connections, which is not free
+  /// yet.
   private long allHeadBytes;
 
-  /**
-   * @param limits the share of this event loop
-   */
+  /// @param limits the share of this event loop
   public OpenStreams(HttpLimits limits, HttpMetrics metrics) {
     // Room for the event streams, the requests in flight, and those that wait for memory.
     this.streams = new Shares(limits.connections() + 2L * limits.inFlight());
@@ -46,7 +38,7 @@ public final class OpenStreams {
     streams.subtract(connection, 1);
   }
 
-  /** Reserves memory for a request's headers; returns false if the budget is exhausted. */
+  /// Reserves memory for a request's headers; returns false if the budget is exhausted.
   boolean keepHead(Http2Limits connection, long bytes) {
     if (allHeadBytes + bytes > heads.max + heads.max / 2) {
       return false;
@@ -61,7 +53,7 @@ public final class OpenStreams {
     heads.subtract(connection, bytes);
   }
 
-  /** Accounts each connection's use of one limited resource. */
+  /// Accounts each connection's use of one limited resource.
   private final class Shares {
 
     private final long max;

@@ -11,18 +11,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Blocks foreign web pages on a node that serves only its own machine. Any page in a local browser
- * can send requests to it, even under the attacker's own host name (DNS rebinding).
- */
+/// Blocks foreign web pages on a node that serves only its own machine. Any page in a local browser
+/// can send requests to it, even under the attacker's own host name (DNS rebinding).
 public final class OriginCheck {
 
   private static final CharSequence ORIGIN = HttpHeaders.createOptimized("origin");
 
-  /** The header whose code proves that a sandboxed page is one of the node's own. */
+  /// The header whose code proves that a sandboxed page is one of the node's own.
   private static final CharSequence PAGE_CODE = HttpHeaders.createOptimized("x-page-code");
 
-  /** Headers that proxies and tunnels add. */
+  /// Headers that proxies and tunnels add.
   private static final List<CharSequence> FORWARDING =
       Stream.of(
               "forwarded", "x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "x-real-ip")
@@ -41,10 +39,8 @@ public final class OriginCheck {
     this(false, isLocal, cors, pageCode);
   }
 
-  /**
-   * Creates the origin check for the API. A local node admits every key, so it also rejects
-   * requests that a proxy or an application's server has forwarded from another machine.
-   */
+  /// Creates the origin check for the API. A local node admits every key, so it also rejects
+  /// requests that a proxy or an application's server has forwarded from another machine.
   public static OriginCheck ofApi(boolean isLocalNode, Cors cors, String pageCode) {
     return new OriginCheck(isLocalNode, _ -> isLocalNode, cors, pageCode);
   }
@@ -57,11 +53,9 @@ public final class OriginCheck {
     this.pageCode = pageCode;
   }
 
-  /**
-   * Throws if the request comes from a foreign page.
-   *
-   * @param endpoint null if the request matches no endpoint of the node
-   */
+  /// Throws if the request comes from a foreign page.
+  ///
+  /// @param endpoint null if the request matches no endpoint of the node
   public void requireAllowed(HttpServerRequest request, @Nullable Endpoint endpoint) {
     if (!isLocal.test(request)) {
       return;
@@ -92,7 +86,7 @@ public final class OriginCheck {
         || isOwnSandbox(request, origin, endpoint);
   }
 
-  /** Whether a program on this machine has sent the request, without a proxy. */
+  /// Whether a program on this machine has sent the request, without a proxy.
   static boolean isDirect(HttpServerRequest request) {
     return isForThisMachine(request) && !isFromOutside(request);
   }
@@ -106,7 +100,7 @@ public final class OriginCheck {
     return !LocalMachine.isAddress(request.localAddress());
   }
 
-  /** Checks the Host header. A request without one is fine, because browsers always send it. */
+  /// Checks the Host header. A request without one is fine, because browsers always send it.
   private static boolean isForThisMachine(HttpServerRequest request) {
     String host = request.getHeader(HttpHeaders.HOST);
     if (host != null) {
@@ -116,7 +110,7 @@ public final class OriginCheck {
     return request.authority() == null || LocalMachine.isHost(request.authority().host());
   }
 
-  /** Checks the page code. Preflights cannot carry it, and static files do not need it. */
+  /// Checks the page code. Preflights cannot carry it, and static files do not need it.
   private boolean isOwnSandbox(
       HttpServerRequest request, String origin, @Nullable Endpoint endpoint) {
     return origin.equals(Cors.SANDBOX)

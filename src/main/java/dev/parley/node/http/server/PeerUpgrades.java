@@ -18,33 +18,29 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/**
- * Passes the connection of a WebSocket upgrade on {@code /} to the node's libp2p host. The HTTP
- * server forgets it: from then on, only the host's limits and timeouts apply.
- */
+/// Passes the connection of a WebSocket upgrade on `/` to the node's libp2p host. The HTTP server
+/// forgets it: from then on, only the host's limits and timeouts apply.
 public final class PeerUpgrades {
 
   private static final String VERSION_HEADER = "Sec-WebSocket-Version";
   private static final String KEY_HEADER = "Sec-WebSocket-Key";
   private static final String VERSION = "13";
 
-  /** The format of Sec-WebSocket-Key: 16 bytes in Base64. */
+  /// The format of Sec-WebSocket-Key: 16 bytes in Base64.
   private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{22}==");
 
   private final PeerAcceptor peers;
   private final ClientIp clientIp;
   private final List<String> origins;
 
-  /**
-   * @param origins the origins whose web pages may become peers, {@code *} for all
-   */
+  /// @param origins the origins whose web pages may become peers, `*` for all
   public PeerUpgrades(PeerAcceptor peers, ClientIp clientIp, List<String> origins) {
     this.peers = peers;
     this.clientIp = clientIp;
     this.origins = origins;
   }
 
-  /** Wraps the action of the home page, which must be there already. */
+  /// Wraps the action of the home page, which must be there already.
   public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
     Consumer<HttpCall> page = actions.get(Endpoint.HOME);
     actions.put(
@@ -99,11 +95,9 @@ public final class PeerUpgrades {
     }
   }
 
-  /**
-   * Prevents cross-site WebSocket hijacking by checking Origin, which only browsers send. Any web
-   * page could otherwise become a peer of an open node in its visitor's network, and copy its
-   * records.
-   */
+  /// Prevents cross-site WebSocket hijacking by checking Origin, which only browsers send. Any web
+  /// page could otherwise become a peer of an open node in its visitor's network, and copy its
+  /// records.
   private void refusePages(HttpServerRequest request) {
     String origin = request.getHeader(HttpHeaders.ORIGIN);
     if (origin != null && !origins.contains(origin) && !origins.contains("*")) {

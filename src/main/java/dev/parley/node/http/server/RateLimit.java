@@ -1,11 +1,9 @@
 package dev.parley.node.http.server;
 
-/**
- * The size of a token bucket.
- *
- * @param perSecond tokens added per second; 0 for no limit
- * @param burst tokens in a full bucket
- */
+/// The size of a token bucket.
+///
+/// @param perSecond tokens added per second; 0 for no limit
+/// @param burst tokens in a full bucket
 public record RateLimit(int perSecond, int burst) {
 
   public static final RateLimit OFF = new RateLimit(0, 0);

@@ -10,13 +10,11 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/**
- * Token buckets by key, shared by all threads without locks. A bucket is a single number: the time
- * at which it will be full again.
- */
+/// Token buckets by key, shared by all threads without locks. A bucket is a single number: the time
+/// at which it will be full again.
 public final class RateLimiter {
 
-  /** The maximum number of token buckets. An evicted key restarts with a full bucket. */
+  /// The maximum number of token buckets. An evicted key restarts with a full bucket.
   static final int MAX_KEYS = 65_536;
 
   private static final CharSequence POLICY = HttpHeaders.createOptimized("ratelimit-policy");
@@ -33,9 +31,7 @@ public final class RateLimiter {
   private final long tokenNanos;
   private final long bucketNanos;
 
-  /**
-   * @param name the name of the limit in responses
-   */
+  /// @param name the name of the limit in responses
   public RateLimiter(String name, RateLimit limit, LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.off = limit.isOff();
@@ -55,11 +51,9 @@ public final class RateLimiter {
             .build();
   }
 
-  /**
-   * Takes tokens from the bucket of a key, at most as many as it can hold.
-   *
-   * @return 0 if there were enough, otherwise the nanoseconds until there are
-   */
+  /// Takes tokens from the bucket of a key, at most as many as it can hold.
+  ///
+  /// @return 0 if there were enough, otherwise the nanoseconds until there are
   public long take(Object key, int tokens) {
     if (off) {
       return 0;
@@ -79,7 +73,7 @@ public final class RateLimiter {
     }
   }
 
-  /** Refunds tokens to a key's bucket. */
+  /// Refunds tokens to a key's bucket.
   public void giveBack(Object key, int tokens) {
     AtomicLong bucket = fullAt.getIfPresent(key);
     if (bucket != null) {
@@ -87,7 +81,7 @@ public final class RateLimiter {
     }
   }
 
-  /** Charges tokens for work already done. The bucket may be overdrawn by up to its capacity. */
+  /// Charges tokens for work already done. The bucket may be overdrawn by up to its capacity.
   public void overdraw(Object key, int tokens) {
     if (off) {
       return;
@@ -99,12 +93,10 @@ public final class RateLimiter {
             now + Math.min(2 * bucketNanos, Math.max(0, known - now) + tokenNanos * tokens));
   }
 
-  /**
-   * Takes tokens for a request, and tells the client how many are left. Throws if there are too
-   * few.
-   *
-   * @param whose what the key is, for the error
-   */
+  /// Takes tokens for a request, and tells the client how many are left. Throws if there are too
+  /// few.
+  ///
+  /// @param whose what the key is, for the error
   public void charge(Object key, int tokens, String whose, HttpServerResponse response) {
     long wait = take(key, tokens);
     putHeaders(key, response);
@@ -113,7 +105,7 @@ public final class RateLimiter {
     }
   }
 
-  /** Like {@link #charge} for one token, but leaves the token in the bucket. */
+  /// Like [#charge] for one token, but leaves the token in the bucket.
   public void requireToken(Object key, String whose, HttpServerResponse response) {
     putHeaders(key, response);
     long wait = untilFull(key) + tokenNanos - bucketNanos;
@@ -127,7 +119,7 @@ public final class RateLimiter {
     return bucket == null ? 0 : Math.max(0, bucket.get() - nanoTime.getAsLong());
   }
 
-  /** Sets the RateLimit and RateLimit-Policy headers (an IETF draft). */
+  /// Sets the RateLimit and RateLimit-Policy headers (an IETF draft).
   public void putHeaders(Object key, HttpServerResponse response) {
     if (off) {
       return;
@@ -142,7 +134,7 @@ public final class RateLimiter {
     return (nanos + SECOND - 1) / SECOND;
   }
 
-  /** Number of buckets, after pending evictions. */
+  /// Number of buckets, after pending evictions.
   long keys() {
     fullAt.cleanUp();
     return fullAt.estimatedSize();

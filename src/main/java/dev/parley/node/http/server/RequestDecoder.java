@@ -8,13 +8,11 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.util.AsciiString;
 import io.vertx.core.http.HttpConnection;
 
-/**
- * Decodes HTTP/1, and also limits the number of headers. The limit on their size is not enough: a
- * header of three bytes takes more than a hundred in memory.
- */
+/// Decodes HTTP/1, and also limits the number of headers. The limit on their size is not enough: a
+/// header of three bytes takes more than a hundred in memory.
 public final class RequestDecoder extends HttpRequestDecoder {
 
-  /** The maximum number of headers in a request, including trailers. */
+  /// The maximum number of headers in a request, including trailers.
   private static final int MAX_HEADERS = 100;
 
   private int headers;
@@ -23,9 +21,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
     super(config);
   }
 
-  /**
-   * Replaces the decoder of Vert.x in a connection's pipeline. Call it when the connection opens.
-   */
+  /// Replaces the decoder of Vert.x in a connection's pipeline. Call it when the connection opens.
   public static void install(HttpConnection connection, HttpDecoderConfig config) {
     Channels.of(connection)
         .pipeline()

@@ -12,10 +12,8 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.Iterator;
 import java.util.Map;
 
-/**
- * Rejects requests that Vert.x would accept: versions other than HTTP/1.0 and 1.1, and HTTP/1.1
- * requests without exactly one Host header.
- */
+/// Rejects requests that Vert.x would accept: versions other than HTTP/1.0 and 1.1, and HTTP/1.1
+/// requests without exactly one Host header.
 final class RequestHeadValidator extends ChannelInboundHandlerAdapter {
 
   @Override
@@ -33,7 +31,7 @@ final class RequestHeadValidator extends ChannelInboundHandlerAdapter {
     context.fireChannelRead(message);
   }
 
-  /** Throws for a head that the decoder of HTTP/1 would reject, but that of HTTP/2 accepts. */
+  /// Throws for a head that the decoder of HTTP/1 would reject, but that of HTTP/2 accepts.
   static void checkHttp2(HttpServerRequest request) {
     String target = request.uri() == null ? "" : request.uri();
     if (target.length() > HttpLimits.URI_BYTES) {

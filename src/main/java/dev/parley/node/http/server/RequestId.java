@@ -5,10 +5,8 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 
-/**
- * The id of a request, with which an operator finds a reported error in the log. Clients and
- * proxies may choose it; an id that is unsafe in a log line is replaced.
- */
+/// The id of a request, with which an operator finds a reported error in the log. Clients and
+/// proxies may choose it; an id that is unsafe in a log line is replaced.
 final class RequestId {
 
   static final CharSequence HEADER = HttpHeaders.createOptimized("x-request-id");

@@ -21,27 +21,23 @@ import java.time.InstantSource;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The entry point of every HTTP request on one event loop. It applies admission control, and then
- * passes the call to a {@link Dispatcher}.
- *
- * <p>The cheapest checks come first, so that a flood is rejected early: routing, the per-IP rate
- * limit, headers, the memory budget, and the body.
- */
+/// The entry point of every HTTP request on one event loop. It applies admission control, and then
+/// passes the call to a [Dispatcher].
+///
+/// The cheapest checks come first, so that a flood is rejected early: routing, the per-IP rate
+/// limit, headers, the memory budget, and the body.
 public final class RequestPipeline {
 
   private static final long MEMORY_TICK_MS = 200;
 
-  /** Memory for a page of records: half a MiB, plus one record of the maximum size. */
+  /// Memory for a page of records: half a MiB, plus one record of the maximum size.
   private static final long LONG_RESPONSE_BYTES = 768 * 1024;
 
-  /** Memory for any other response. Files are shared in memory, and are sent in pieces. */
+  /// Memory for any other response. Files are shared in memory, and are sent in pieces.
   private static final long SHORT_RESPONSE_BYTES = 128 * 1024;
 
-  /**
-   * The memory multiplier for a body, which exists as received chunks, as one array, and as a
-   * record.
-   */
+  /// The memory multiplier for a body, which exists as received chunks, as one array, and as a
+  /// record.
   private static final int BODY_COPIES = 3;
 
   private static final byte[] NO_BODY = new byte[0];
@@ -64,13 +60,11 @@ public final class RequestPipeline {
   private final HttpLimits limits;
   private int inFlight;
 
-  /** An upper bound on the buffered bytes of HTTP/2 bodies whose requests wait for memory. */
+  /// An upper bound on the buffered bytes of HTTP/2 bodies whose requests wait for memory.
   private long unreadBytes;
 
-  /**
-   * @param limits the share of this event loop
-   * @param siblings the nodes for which requests may be signed
-   */
+  /// @param limits the share of this event loop
+  /// @param siblings the nodes for which requests may be signed
   public RequestPipeline(
       Vertx vertx,
       HttpLimits limits,
@@ -132,7 +126,7 @@ public final class RequestPipeline {
     exchange.run(() -> admit(exchange, routed));
   }
 
-  /** Rejects a request that the HTTP decoder could not parse, and closes the connection. */
+  /// Rejects a request that the HTTP decoder could not parse, and closes the connection.
   public void refuseInvalid(HttpServerRequest request) {
     request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
     new HttpExchange(request, null, responses, metrics, missingStore)
@@ -191,10 +185,8 @@ public final class RequestPipeline {
     }
   }
 
-  /**
-   * Redirects {@code /chat} to {@code /chat/}, where the web client's relative links work. The
-   * location is relative too, since a proxy may have removed a further prefix.
-   */
+  /// Redirects `/chat` to `/chat/`, where the web client's relative links work. The location is
+  /// relative too, since a proxy may have removed a further prefix.
   private static void addSlash(HttpExchange exchange) {
     HttpServerRequest request = exchange.request();
     String last = request.path().substring(request.path().lastIndexOf('/'));
@@ -269,7 +261,7 @@ public final class RequestPipeline {
     }
   }
 
-  /** Hashes on a worker, one body at a time for each event loop. */
+  /// Hashes on a worker, one body at a time for each event loop.
   private void hash(HttpCall call, Credentials claimed) {
     call.then(
         context.executeBlocking(call::bodyHash),
@@ -281,7 +273,7 @@ public final class RequestPipeline {
         });
   }
 
-  /** Estimates the memory for a response, which is usually smaller than the request body. */
+  /// Estimates the memory for a response, which is usually smaller than the request body.
   private static long responseBytes(Endpoint endpoint, long bodyBytes) {
     return switch (endpoint) {
       case IDENTITIES -> IdentitiesSize.longestResponse(bodyBytes);
@@ -300,11 +292,9 @@ public final class RequestPipeline {
     };
   }
 
-  /**
-   * Runs the next step when there is memory for it.
-   *
-   * @param user the claimed (unverified) user
-   */
+  /// Runs the next step when there is memory for it.
+  ///
+  /// @param user the claimed (unverified) user
   private void withMemory(
       HttpExchange exchange,
       Endpoint endpoint,
@@ -345,10 +335,8 @@ public final class RequestPipeline {
             }));
   }
 
-  /**
-   * Returns how much of a body can pile up while its request waits: an HTTP/2 client may fill the
-   * stream's window.
-   */
+  /// Returns how much of a body can pile up while its request waits: an HTTP/2 client may fill the
+  /// stream's window.
   private long unreadBytes(HttpServerRequest request, Endpoint endpoint) {
     long length = bodies.expectedLength(request, endpoint);
     return BodyReader.isHttp1(request) || length <= MemoryBudget.MIN_BYTES

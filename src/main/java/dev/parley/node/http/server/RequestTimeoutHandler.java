@@ -22,17 +22,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Limits the time that a request may take to arrive, from its first byte to its last. An idle
- * timeout does not stop a client that sends one byte a second (Slowloris), and Vert.x reports a
- * request only when its head is complete. So this class watches the bytes themselves.
- */
+/// Limits the time that a request may take to arrive, from its first byte to its last. An idle
+/// timeout does not stop a client that sends one byte a second (Slowloris), and Vert.x reports a
+/// request only when its head is complete. So this class watches the bytes themselves.
 public final class RequestTimeoutHandler implements ConnectionActivity {
 
-  /**
-   * The limit on pipelined requests on the HTTPS port, which no proxy protects. One read can
-   * contain hundreds, and browsers do not pipeline.
-   */
+  /// The limit on pipelined requests on the HTTPS port, which no proxy protects. One read can
+  /// contain hundreds, and browsers do not pipeline.
   private static final int MAX_UNANSWERED = 3;
 
   private final long limitNanos;
@@ -48,7 +44,7 @@ public final class RequestTimeoutHandler implements ConnectionActivity {
     this.onTimeout = onTimeout;
   }
 
-  /** Watches a connection. Call this when it is opened. */
+  /// Watches a connection. Call this when it is opened.
   static RequestTimeoutHandler watch(
       ChannelPipeline pipeline, long limitNanos, Runnable onTimeout) {
     RequestTimeoutHandler watch = new RequestTimeoutHandler(limitNanos, onTimeout);
@@ -57,7 +53,7 @@ public final class RequestTimeoutHandler implements ConnectionActivity {
     return watch;
   }
 
-  /** Restarts the timeout of the request that is arriving on a connection. */
+  /// Restarts the timeout of the request that is arriving on a connection.
   static void extend(HttpConnection connection) {
     Bytes handler = Channels.of(connection).pipeline().get(Bytes.class);
     if (handler != null) {
@@ -120,7 +116,7 @@ public final class RequestTimeoutHandler implements ConnectionActivity {
         .getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** The handler before the decoder; it sees plain bytes. */
+  /// The handler before the decoder; it sees plain bytes.
   private final class Bytes extends ChannelInboundHandlerAdapter {
 
     void extend() {
@@ -148,7 +144,7 @@ public final class RequestTimeoutHandler implements ConnectionActivity {
     }
   }
 
-  /** The handler after the decoder; it sees requests and responses. */
+  /// The handler after the decoder; it sees requests and responses.
   private final class Messages extends ChannelDuplexHandler {
 
     private boolean isRefusing;
@@ -177,7 +173,7 @@ public final class RequestTimeoutHandler implements ConnectionActivity {
       context.write(message, promise);
     }
 
-    /** Whether a message is the interim response "100 Continue". */
+    /// Whether a message is the interim response "100 Continue".
     private static boolean isContinue(Object message) {
       return message instanceof HttpResponse response
           && response.status().equals(HttpResponseStatus.CONTINUE);

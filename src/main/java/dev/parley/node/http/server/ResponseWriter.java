@@ -20,10 +20,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes every response of one event loop, with the headers that all of them have. Closes the
- * connection if a long request body is still arriving.
- */
+/// Writes every response of one event loop, with the headers that all of them have. Closes the
+/// connection if a long request body is still arriving.
 public final class ResponseWriter {
 
   private static final CharSequence CLOSE = HttpHeaders.createOptimized("close");
@@ -31,7 +29,7 @@ public final class ResponseWriter {
       HttpHeaders.createOptimized("x-content-type-options");
   private static final CharSequence NO_SNIFF = HttpHeaders.createOptimized("nosniff");
 
-  /** Repeats {@code Date}, which a proxy may replace. Clients correct their clocks by it. */
+  /// Repeats `Date`, which a proxy may replace. Clients correct their clocks by it.
   private static final CharSequence OWN_DATE = HttpHeaders.createOptimized("x-date");
 
   private static final CharSequence REFERRER_NAME = HttpHeaders.createOptimized("referrer-policy");
@@ -39,16 +37,14 @@ public final class ResponseWriter {
   private static final CharSequence POLICY_NAME =
       HttpHeaders.createOptimized("content-security-policy");
 
-  /** The default policy: no response can access the web client's storage, even if run as a page. */
+  /// The default policy: no response can access the web client's storage, even if run as a page.
   private static final CharSequence SANDBOX = HttpHeaders.createOptimized("sandbox");
 
-  /**
-   * Long responses are sent in pieces: the network stack copies what it sends, so a slow client
-   * costs one piece and not the whole response.
-   */
+  /// Long responses are sent in pieces: the network stack copies what it sends, so a slow client
+  /// costs one piece and not the whole response.
   private static final int PIECE_BYTES = 64 * 1024;
 
-  /** How long an unwanted body is read and dropped, so that its sender gets to see the response. */
+  /// How long an unwanted body is read and dropped, so that its sender gets to see the response.
   private static final long LINGER_MS = 1_000;
 
   private static final int LINGER_BYTES = 1024 * 1024;
@@ -67,11 +63,9 @@ public final class ResponseWriter {
     this.clock = clock;
   }
 
-  /**
-   * Responds to a request.
-   *
-   * @param memory released when the client has received the response
-   */
+  /// Responds to a request.
+  ///
+  /// @param memory released when the client has received the response
   void write(
       HttpServerRequest request,
       int status,
@@ -100,7 +94,7 @@ public final class ResponseWriter {
     return request.version() == HttpVersion.HTTP_2 && Http2Limits.of(request) != null;
   }
 
-  /** Prepares a response of unknown length. Its first write sends the head. */
+  /// Prepares a response of unknown length. Its first write sends the head.
   void begin(HttpServerRequest request, int status) {
     putHead(request, status);
     request.response().setChunked(true);
@@ -151,9 +145,7 @@ public final class ResponseWriter {
     }
   }
 
-  /**
-   * Resets an HTTP/2 stream whose client stops reading. With HTTP/1, the idle timeout does that.
-   */
+  /// Resets an HTTP/2 stream whose client stops reading. With HTTP/1, the idle timeout does that.
   private Future<Void> inTime(HttpServerRequest request, Future<Void> sent) {
     if (!sent.isComplete() && isOwnHttp2(request)) {
       long timer = vertx.setTimer(idleMs, _ -> abort(request));
@@ -162,7 +154,7 @@ public final class ResponseWriter {
     return sent;
   }
 
-  /** Tells a client that has its response to stop sending its request (RFC 9113, section 8.1). */
+  /// Tells a client that has its response to stop sending its request (RFC 9113, section 8.1).
   private void endUnfinished(HttpServerRequest request) {
     if (!request.isEnded() && !request.response().closed()) {
       Http2Limits connection = Http2Limits.of(request);
@@ -173,7 +165,7 @@ public final class ResponseWriter {
     }
   }
 
-  /** Ends a response in such a way that {@link #abort} works until all of it is sent. */
+  /// Ends a response in such a way that [#abort] works until all of it is sent.
   static Future<Void> end(HttpServerRequest request, Buffer last) {
     HttpServerResponse response = request.response();
     if (BodyReader.isHttp1(request) || isOwnHttp2(request)) {
@@ -186,7 +178,7 @@ public final class ResponseWriter {
     return response.write(last).compose(_ -> response.end());
   }
 
-  /** Aborts a response, and discards its unsent data. With HTTP/1, this closes the connection. */
+  /// Aborts a response, and discards its unsent data. With HTTP/1, this closes the connection.
   static void abort(HttpServerRequest request) {
     if (BodyReader.isHttp1(request)) {
       Channels.abort(request.connection());
@@ -223,7 +215,7 @@ public final class ResponseWriter {
     }
   }
 
-  /** Whether the unread rest of the body is too long to drain just to keep the connection. */
+  /// Whether the unread rest of the body is too long to drain just to keep the connection.
   private boolean mustClose(HttpServerRequest request) {
     if (request.isEnded() || !BodyReader.isHttp1(request)) {
       return false;

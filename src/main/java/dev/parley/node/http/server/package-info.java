@@ -1,4 +1,4 @@
-/** The request pipeline: connection limits, rate limiting, CORS, routing and response writing. */
+/// The request pipeline: connection limits, rate limiting, CORS, routing and response writing.
 @NullMarked
 package dev.parley.node.http.server;
 

@@ -6,7 +6,7 @@ import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.function.ToLongFunction;
 
-/** The metrics for an alert before the certificate expires. */
+/// The metrics for an alert before the certificate expires.
 public final class CertificateMetrics {
 
   private CertificateMetrics() {}

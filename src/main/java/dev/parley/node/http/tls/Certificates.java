@@ -5,18 +5,14 @@ import io.vertx.core.Promise;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The certificates of the HTTPS listener. Each handshake reads them, so a new one needs no restart
- * and leaves open connections alone. Thread-safe.
- *
- * <p>Until there is a certificate, every handshake but that of a challenge fails. A self-signed one
- * would make browsers warn, and would teach people to ignore the warning.
- */
+/// The certificates of the HTTPS listener. Each handshake reads them, so a new one needs no restart
+/// and leaves open connections alone. Thread-safe.
+///
+/// Until there is a certificate, every handshake but that of a challenge fails. A self-signed one
+/// would make browsers warn, and would teach people to ignore the warning.
 public final class Certificates {
 
-  /**
-   * The server name of a handshake without SNI, as from a client that connects to an IP address.
-   */
+  /// The server name of a handshake without SNI, as from a client that connects to an IP address.
   public static final String NO_NAME = "";
 
   private final Promise<Void> first = Promise.promise();
@@ -24,7 +20,7 @@ public final class Certificates {
   private volatile @Nullable CertifiedKey challenge;
   private volatile Map<String, Certificates> former = Map.of();
 
-  /** Uses a certificate for all new connections. */
+  /// Uses a certificate for all new connections.
   public void set(CertifiedKey certified) {
     current = certified;
     first.tryComplete();
@@ -34,23 +30,23 @@ public final class Certificates {
     return current;
   }
 
-  /** Sets where the certificates of the node's former names are, by name in lower case. */
+  /// Sets where the certificates of the node's former names are, by name in lower case.
   public void setFormer(Map<String, Certificates> byName) {
     former = Map.copyOf(byName);
   }
 
-  /** The certificate for the name that a client asks for (SNI). */
+  /// The certificate for the name that a client asks for (SNI).
   @Nullable CertifiedKey forName(String name) {
     CertifiedKey own = former.getOrDefault(name, this).current;
     return own == null ? current : own;
   }
 
-  /** Succeeds when the first certificate is set. */
+  /// Succeeds when the first certificate is set.
   public Future<Void> first() {
     return first.future();
   }
 
-  /** Sets the certificate for {@code acme-tls/1} validation handshakes (RFC 8737). */
+  /// Sets the certificate for `acme-tls/1` validation handshakes (RFC 8737).
   public void setChallenge(CertifiedKey certified) {
     challenge = certified;
   }
@@ -59,7 +55,7 @@ public final class Certificates {
     challenge = null;
   }
 
-  /** Returns the certificate of the pending ACME challenge. */
+  /// Returns the certificate of the pending ACME challenge.
   @Nullable CertifiedKey challenge() {
     return challenge;
   }

@@ -8,11 +8,9 @@ import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 
-/**
- * A private key with the certificates that a server shows for it.
- *
- * @param chain the key's own certificate first, then those of its issuers
- */
+/// A private key with the certificates that a server shows for it.
+///
+/// @param chain the key's own certificate first, then those of its issuers
 public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
 
   public CertifiedKey {
@@ -26,7 +24,7 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
     return chain.getFirst();
   }
 
-  /** Who signed the certificate, for people: the organisation, or else the common name. */
+  /// Who signed the certificate, for people: the organisation, or else the common name.
   public String issuer() {
     X500Name name = X500Name.getInstance(certificate().getIssuerX500Principal().getEncoded());
     for (ASN1ObjectIdentifier part : List.of(BCStyle.O, BCStyle.CN)) {
@@ -38,7 +36,7 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
     return name.toString();
   }
 
-  /** Omits the private key, so that it is never logged. */
+  /// Omits the private key, so that it is never logged.
   @Override
   public String toString() {
     return "certificate " + certificate().getSerialNumber().toString(16);

@@ -22,14 +22,12 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Limits the connections that are accepted but not yet ready for requests: their rate, their number
- * and their time. Their cryptography runs on threads of its own, so a flood of handshakes does not
- * delay the clients that are connected. Thread-safe.
- */
+/// Limits the connections that are accepted but not yet ready for requests: their rate, their
+/// number and their time. Their cryptography runs on threads of its own, so a flood of handshakes
+/// does not delay the clients that are connected. Thread-safe.
 final class Handshakes {
 
-  /** A handshake counts as this many requests in the rate limit of its IP address. */
+  /// A handshake counts as this many requests in the rate limit of its IP address.
   private static final int REQUESTS = 20;
 
   private static final long THREAD_IDLE_SECONDS = 10;
@@ -65,7 +63,7 @@ final class Handshakes {
     threads.allowCoreThreadTimeOut(true);
   }
 
-  /** Admits a new connection, or closes it. At the limit it replaces another one. */
+  /// Admits a new connection, or closes it. At the limit it replaces another one.
   void begin(Channel channel) {
     if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
       channel.close();
@@ -90,17 +88,17 @@ final class Handshakes {
     }
   }
 
-  /** Runs a step of a handshake. Each connection has one at a time, which bounds the queue. */
+  /// Runs a step of a handshake. Each connection has one at a time, which bounds the queue.
   void compute(Runnable step) {
     threads.execute(step);
   }
 
-  /** Cancels the queued handshake task of a closed connection. */
+  /// Cancels the queued handshake task of a closed connection.
   void cancel(Runnable step) {
     threads.remove(step);
   }
 
-  /** Stops watching a connection: it is ready for requests, or closed. */
+  /// Stops watching a connection: it is ready for requests, or closed.
   synchronized void end(Channel channel) {
     Pending ended = pending.remove(channel);
     if (ended != null) {
@@ -113,10 +111,8 @@ final class Handshakes {
     }
   }
 
-  /**
-   * Registers a pending handshake. At the limit, returns the connection to evict: the oldest of the
-   * IP address with the most.
-   */
+  /// Registers a pending handshake. At the limit, returns the connection to evict: the oldest of
+  /// the IP address with the most.
   private synchronized @Nullable Channel add(Channel channel, Pending added) {
     pending.put(channel, added);
     byIp.computeIfAbsent(added.ip, _ -> new LinkedHashSet<>()).add(channel);

@@ -18,10 +18,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
-/** The versions, ciphers and protocols that the HTTPS port offers. */
+/// The versions, ciphers and protocols that the HTTPS port offers.
 final class ServerContext extends DelegatingSslContext {
 
-  /** The cipher suites of TLS 1.3, and those of TLS 1.2 with forward secrecy and AEAD. */
+  /// The cipher suites of TLS 1.3, and those of TLS 1.2 with forward secrecy and AEAD.
   private static final List<String> CIPHERS =
       List.of(
           "TLS_AES_128_GCM_SHA256",
@@ -73,10 +73,8 @@ final class ServerContext extends DelegatingSslContext {
     return newHandler(allocator, ofVertx);
   }
 
-  /**
-   * Rejects key exchange in finite fields. No browser needs it, and an attacker would choose the
-   * largest field to make each handshake as slow as possible.
-   */
+  /// Rejects key exchange in finite fields. No browser needs it, and an attacker would choose the
+  /// largest field to make each handshake as slow as possible.
   private static final class OnlyCurves implements AlgorithmConstraints {
 
     @Override

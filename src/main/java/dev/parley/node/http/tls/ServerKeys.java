@@ -11,20 +11,18 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each handshake the current certificate for its name, or that of a challenge. */
+/// Gives each handshake the current certificate for its name, or that of a challenge.
 final class ServerKeys extends X509ExtendedKeyManager {
 
-  /** The protocol by which an authority asks for the response to its challenge (RFC 8737). */
+  /// The protocol by which an authority asks for the response to its challenge (RFC 8737).
   static final String ACME_PROTOCOL = "acme-tls/1";
 
   private static final String ALIAS = "node";
 
   private final Certificates certificates;
 
-  /**
-   * Pins the certificate across a handshake's calls for alias, key and chain, so that a concurrent
-   * renewal cannot pair the old key with the new chain.
-   */
+  /// Pins the certificate across a handshake's calls for alias, key and chain, so that a concurrent
+  /// renewal cannot pair the old key with the new chain.
   @SuppressWarnings("ThreadLocalUsage") // Each server has its own keys.
   private final ThreadLocal<CertifiedKey> chosen = new ThreadLocal<>();
 

@@ -15,24 +15,20 @@ import java.util.concurrent.Executor;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The TLS of one connection. Vert.x reports a connection only after its handshake, so the limits
- * for the time before are applied here.
- */
+/// The TLS of one connection. Vert.x reports a connection only after its handshake, so the limits
+/// for the time before are applied here.
 final class TlsConnection extends SslHandler {
 
-  /**
-   * The limit on buffered ciphertext: two TLS records. More accumulates only while a handshake task
-   * is queued.
-   */
+  /// The limit on buffered ciphertext: two TLS records. More accumulates only while a handshake
+  /// task is queued.
   private static final int MAX_UNDECRYPTED_BYTES = 32 * 1024;
 
-  /** The limit on outbound TLS protocol messages. A handshake needs fewer than ten. */
+  /// The limit on outbound TLS protocol messages. A handshake needs fewer than ten.
   private static final int MAX_TLS_MESSAGES = 64;
 
   private static final int HALF_A_RECORD = 8 * 1024;
 
-  /** How long a closed connection waits for a client that does not read. */
+  /// How long a closed connection waits for a client that does not read.
   private static final long CLOSE_MS = 200;
 
   private final Handshakes handshakes;
@@ -105,7 +101,7 @@ final class TlsConnection extends SslHandler {
     super.channelInactive(context);
   }
 
-  /** Passes the steps of the handshake to their threads. */
+  /// Passes the steps of the handshake to their threads.
   private static final class Steps implements Executor {
 
     private final Handshakes handshakes;
@@ -128,10 +124,8 @@ final class TlsConnection extends SslHandler {
     }
   }
 
-  /**
-   * Limits outbound TLS protocol messages. TLS 1.3 responds to each KeyUpdate request, so a client
-   * that floods them and never reads could exhaust the memory.
-   */
+  /// Limits outbound TLS protocol messages. TLS 1.3 responds to each KeyUpdate request, so a client
+  /// that floods them and never reads could exhaust the memory.
   private final class MessageLimit extends ChannelOutboundHandlerAdapter {
 
     @Override
@@ -146,7 +140,7 @@ final class TlsConnection extends SslHandler {
     }
   }
 
-  /** Closes an ACME validation connection, which needs only the handshake. */
+  /// Closes an ACME validation connection, which needs only the handshake.
   private final class ChallengeEnd extends ChannelInboundHandlerAdapter {
 
     @Override

@@ -15,14 +15,14 @@ import java.io.UncheckedIOException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** The state shared by all event loops of the HTTPS port. Thread-safe. */
+/// The state shared by all event loops of the HTTPS port. Thread-safe.
 public final class TlsPort {
 
   private final ServerKeys keys;
   private final Handshakes handshakes;
   private final SslContext context;
 
-  /** Blocks while the JDK initializes its TLS provider. */
+  /// Blocks while the JDK initializes its TLS provider.
   public TlsPort(
       Certificates certificates,
       HttpLimits limits,
@@ -38,7 +38,7 @@ public final class TlsPort {
     }
   }
 
-  /** Adds TLS and HTTP/2 to the options of a server. */
+  /// Adds TLS and HTTP/2 to the options of a server.
   public HttpServerOptions secure(HttpServerOptions server) {
     server.setSsl(true).setUseAlpn(true).setKeyCertOptions(KeyCertOptions.wrap(keys));
     server.setSslEngineOptions(new Engine());
@@ -48,14 +48,12 @@ public final class TlsPort {
     return server;
   }
 
-  /**
-   * Ends the handshake phase when Vert.x reports a connection. The HTTP limits apply from then on.
-   */
+  /// Ends the handshake phase when Vert.x reports a connection. The HTTP limits apply from then on.
   public void opened(HttpConnection connection) {
     handshakes.end(Channels.of(connection));
   }
 
-  /** Makes Vert.x use the context of this port. */
+  /// Makes Vert.x use the context of this port.
   private final class Engine extends JdkSSLEngineOptions {
 
     @Override

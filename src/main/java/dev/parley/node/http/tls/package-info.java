@@ -1,4 +1,4 @@
-/** TLS termination: protocol options, certificate selection and handshake limits. */
+/// TLS termination: protocol options, certificate selection and handshake limits.
 @NullMarked
 package dev.parley.node.http.tls;
 

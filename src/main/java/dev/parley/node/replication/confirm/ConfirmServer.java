@@ -24,21 +24,19 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the records that siblings send, and confirms them. Confined to the libp2p event loop. */
+/// Stores the records that siblings send, and confirms them. Confined to the libp2p event loop.
 public final class ConfirmServer {
 
-  /** Allows two streams per sibling: the one in use, and briefly its replacement. */
+  /// Allows two streams per sibling: the one in use, and briefly its replacement.
   private static final StreamLimits STREAMS = new StreamLimits(2, 2);
 
-  /**
-   * The server's timeout exceeds a sibling's idle timeout, so that the sibling closes an idle
-   * stream first.
-   */
+  /// The server's timeout exceeds a sibling's idle timeout, so that the sibling closes an idle
+  /// stream first.
   private static final RequestOptions REQUESTS =
       new RequestOptions(
           Prefix.INT32, ConfirmProtocol.MAX_REQUEST_BYTES, 60_000, ConfirmProtocol.MAX_IN_FLIGHT);
 
-  /** The memory for the requests of all siblings. */
+  /// The memory for the requests of all siblings.
   private static final long MAX_HELD_BYTES = 16 << 20;
 
   private final Host host;
@@ -47,9 +45,7 @@ public final class ConfirmServer {
   private final Function<List<SignedRecord>, Future<List<Outcome>>> writer;
   private final MessageBudget budget = new MessageBudget(MAX_HELD_BYTES);
 
-  /**
-   * @param writer submits a sibling's records, and completes when they are durable
-   */
+  /// @param writer submits a sibling's records, and completes when they are durable
   public ConfirmServer(
       Host host,
       Predicate<PeerId> isSibling,
@@ -61,7 +57,7 @@ public final class ConfirmServer {
     this.writer = writer;
   }
 
-  /** Registers the protocol handler. Must be called before the host listens. */
+  /// Registers the protocol handler. Must be called before the host listens.
   public void start() {
     host.handle(ConfirmProtocol.ID, STREAMS, this::serve);
   }
@@ -75,10 +71,8 @@ public final class ConfirmServer {
     }
   }
 
-  /**
-   * Verifies, stores and acknowledges a sibling's records. A failure resets the stream, which
-   * rejects them all.
-   */
+  /// Verifies, stores and acknowledges a sibling's records. A failure resets the stream, which
+  /// rejects them all.
   private Future<Buffer> answer(PeerId peer, Buffer request) {
     byte[] bytes = FramedStream.bytes(request);
     return verifier
@@ -105,7 +99,7 @@ public final class ConfirmServer {
         .otherwise(allRefused);
   }
 
-  /** Encodes one status byte per record. {@code outcomes} covers only the valid records. */
+  /// Encodes one status byte per record. `outcomes` covers only the valid records.
   private static byte[] answers(List<Verified> records, List<Outcome> outcomes) {
     byte[] answers = new byte[records.size()];
     Iterator<Outcome> outcome = outcomes.iterator();

@@ -15,14 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/**
- * Implements synchronous replication: sends records to all connected siblings in parallel, and
- * completes on the first acknowledgement, so a dead or slow sibling adds no latency. Confined to
- * the libp2p event loop.
- */
+/// Implements synchronous replication: sends records to all connected siblings in parallel, and
+/// completes on the first acknowledgement, so a dead or slow sibling adds no latency. Confined to
+/// the libp2p event loop.
 public final class Confirmer {
 
-  /** The memory for the records that wait for a confirmation. */
+  /// The memory for the records that wait for a confirmation.
   static final long MAX_WAITING_BYTES = 16 << 20;
 
   private final Host host;
@@ -30,9 +28,7 @@ public final class Confirmer {
   private final Map<PeerId, SiblingLink> links = new LinkedHashMap<>();
   private long waitingBytes;
 
-  /**
-   * @param isSibling whether the operator trusts a peer to keep what it confirms
-   */
+  /// @param isSibling whether the operator trusts a peer to keep what it confirms
   public Confirmer(Host host, Predicate<PeerId> isSibling) {
     this.host = host;
     this.isSibling = isSibling;
@@ -45,7 +41,7 @@ public final class Confirmer {
         });
   }
 
-  /** Completes with a result for each record, after the timeout at the latest. Never fails. */
+  /// Completes with a result for each record, after the timeout at the latest. Never fails.
   public Future<ConfirmRequest.Answer> confirm(ConfirmRequest request) {
     List<SiblingLink> siblings = answeringSiblings();
     List<Unconfirmed> waiting = new ArrayList<>();
@@ -97,10 +93,8 @@ public final class Confirmer {
     return found;
   }
 
-  /**
-   * Returns the link over a sibling's current connection. After the sibling restarts, its old
-   * connection may still hang.
-   */
+  /// Returns the link over a sibling's current connection. After the sibling restarts, its old
+  /// connection may still hang.
   private SiblingLink linkOver(Connection connection) {
     return links.compute(
         connection.remotePeer(),

@@ -14,13 +14,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends records to one sibling, in pipelined requests on one stream. The records of one turn of the
- * loop share a request, and so do those that arrive while the pipeline is full.
- */
+/// Sends records to one sibling, in pipelined requests on one stream. The records of one turn of
+/// the loop share a request, and so do those that arrive while the pipeline is full.
 final class SiblingLink {
 
-  /** The delay before a record is resent to a sibling that is still missing ops of its group. */
+  /// The delay before a record is resent to a sibling that is still missing ops of its group.
   private static final long MISSING_OPS_RETRY_MILLIS = 50;
 
   private final Connection connection;
@@ -30,7 +28,7 @@ final class SiblingLink {
   private int inFlight;
   private boolean isFlushScheduled;
 
-  /** When the sibling last responded, or was asked while it owed no response. */
+  /// When the sibling last responded, or was asked while it owed no response.
   private long silentSince;
 
   SiblingLink(Connection connection, Loop loop) {
@@ -42,7 +40,7 @@ final class SiblingLink {
     return connection;
   }
 
-  /** Whether the sibling has let a request time out, and has not responded since. */
+  /// Whether the sibling has let a request time out, and has not responded since.
   boolean isStalled() {
     return inFlight > 0 && loop.now() - silentSince >= ConfirmRequest.TIMEOUT_MILLIS;
   }
@@ -54,7 +52,7 @@ final class SiblingLink {
     }
   }
 
-  /** Removes a completed record from the send queue. */
+  /// Removes a completed record from the send queue.
   void cancel(Unconfirmed record) {
     queue.remove(record);
   }
@@ -104,11 +102,9 @@ final class SiblingLink {
     channel.ask(request.array()).onComplete(done -> answered(batch, done.result()));
   }
 
-  /**
-   * Handles a sibling's response to a batch.
-   *
-   * @param answers one status byte per record; null if the stream failed
-   */
+  /// Handles a sibling's response to a batch.
+  ///
+  /// @param answers one status byte per record; null if the stream failed
   private void answered(List<Unconfirmed> batch, byte @Nullable [] answers) {
     inFlight--;
     silentSince = loop.now();

@@ -1,7 +1,5 @@
-/**
- * Synchronous replication for {@code ?wait=replicated}: sends records to siblings, and waits for
- * the first acknowledgement.
- */
+/// Synchronous replication for `?wait=replicated`: sends records to siblings, and waits for the
+/// first acknowledgement.
 @NullMarked
 package dev.parley.node.replication.confirm;
 

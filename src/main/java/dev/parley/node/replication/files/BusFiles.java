@@ -14,13 +14,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;
 
-/** Reaches the node's files over the event bus. Confined to one Vert.x context. */
+/// Reaches the node's files over the event bus. Confined to one Vert.x context.
 public final class BusFiles implements LocalFiles {
 
-  /**
-   * The limit on in-flight event bus requests. The downloader and the server also limit their own;
-   * each peer adds up to two.
-   */
+  /// The limit on in-flight event bus requests. The downloader and the server also limit their own;
+  /// each peer adds up to two.
   private static final int MAX_IN_FLIGHT = 1_024;
 
   private final ReaderClient reader;

@@ -11,18 +11,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The state of one file download: which peers have which missing pieces, and which requests are in
- * flight.
- */
+/// The state of one file download: which peers have which missing pieces, and which requests are in
+/// flight.
 final class Download {
 
   static final int NONE = -2;
 
-  /**
-   * The delay before a hedged request: a piece that a reader awaits is then also requested from
-   * another peer.
-   */
+  /// The delay before a hedged request: a piece that a reader awaits is then also requested from
+  /// another peer.
   static final long TAKEOVER_MILLIS = 2_000;
 
   private record Claim(PeerDownloader source, long at) {}
@@ -33,7 +29,7 @@ final class Download {
   private final Map<Integer, Claim> claims = new HashMap<>();
   private boolean hasList;
 
-  /** The read-ahead position: a reader is likely to want the pieces after its last one. */
+  /// The read-ahead position: a reader is likely to want the pieces after its last one.
   private int position;
 
   Download(LiveFile file, FileState state) {
@@ -46,13 +42,13 @@ final class Download {
     return file;
   }
 
-  /** Merges in the pieces that the author has uploaded to this node meanwhile. */
+  /// Merges in the pieces that the author has uploaded to this node meanwhile.
   void update(FileState state) {
     missing.and(state.missing());
     hasList |= state.hasList();
   }
 
-  /** Notes that a peer has the list and these pieces. */
+  /// Notes that a peer has the list and these pieces.
   void offer(PeerDownloader source, BitSet pieces) {
     offers.put(source, pieces);
   }
@@ -69,12 +65,12 @@ final class Download {
     return offers.isEmpty() && claims.isEmpty();
   }
 
-  /** Whether the peer has anything that is still missing. */
+  /// Whether the peer has anything that is still missing.
   boolean needs(PeerDownloader source) {
     return !hasList || requireNonNull(offers.get(source)).intersects(missing);
   }
 
-  /** Whether the peer has this piece or list, and it is still missing. */
+  /// Whether the peer has this piece or list, and it is still missing.
   boolean needs(PeerDownloader source, int index) {
     if (index == FileRequest.LIST) {
       return !hasList;
@@ -82,9 +78,7 @@ final class Download {
     return missing.get(index) && requireNonNull(offers.get(source)).get(index);
   }
 
-  /**
-   * Returns the next piece to request from a peer, starting with the piece list; or {@link #NONE}.
-   */
+  /// Returns the next piece to request from a peer, starting with the piece list; or [#NONE].
   int next(PeerDownloader source) {
     if (!hasList) {
       return claims.containsKey(FileRequest.LIST) ? NONE : FileRequest.LIST;
@@ -96,10 +90,7 @@ final class Download {
     return free.isEmpty() ? NONE : ahead >= 0 ? ahead : free.nextSetBit(0);
   }
 
-  /**
-   * Returns the piece or list to request from a peer on behalf of a waiting reader; or {@link
-   * #NONE}.
-   */
+  /// Returns the piece or list to request from a peer on behalf of a waiting reader; or [#NONE].
   int nextFor(PeerDownloader source, int wanted, long now) {
     int index = hasList ? wanted : FileRequest.LIST;
     Claim claim = claims.get(index);

@@ -14,18 +14,16 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The downloads that all peers share, with the memory and the disk that they use. */
+/// The downloads that all peers share, with the memory and the disk that they use.
 final class Downloads {
 
   private static final Logger LOG = LoggerFactory.getLogger(Downloads.class);
 
-  /** Pieces in transit, 16 MiB. Beyond it each peer may have one, so none can block the others. */
+  /// Pieces in transit, 16 MiB. Beyond it each peer may have one, so none can block the others.
   private static final int MAX_IN_FLIGHT = 64;
 
-  /**
-   * The maximum number of prioritized pieces. The oldest loses its priority until its reader asks
-   * again.
-   */
+  /// The maximum number of prioritized pieces. The oldest loses its priority until its reader asks
+  /// again.
   private static final int MAX_WANTED = 64;
 
   private final LocalFiles files;
@@ -63,15 +61,13 @@ final class Downloads {
     diskLow = low;
   }
 
-  /** Returns the pieces that readers are waiting for, oldest first. */
+  /// Returns the pieces that readers are waiting for, oldest first.
   Set<TransferRequest.Get> wanted() {
     return wanted;
   }
 
-  /**
-   * Handles a peer's offer of pieces: loads the file's local state, and adds the peer to its
-   * download.
-   */
+  /// Handles a peer's offer of pieces: loads the file's local state, and adds the peer to its
+  /// download.
   Future<Void> offered(PeerDownloader source, LiveFile file, BitSet pieces) {
     return files
         .state(file)
@@ -99,7 +95,7 @@ final class Downloads {
     download.claim(source, index, now);
   }
 
-  /** Verifies and stores a piece or piece list from a peer. */
+  /// Verifies and stores a piece or piece list from a peer.
   Future<?> store(Download download, int index, byte[] bytes) {
     FileRef ref = download.file().ref();
     return files
@@ -113,7 +109,7 @@ final class Downloads {
         .onFailure(cause -> setDiskLow(diskLow || Refusal.of(cause) == Refusal.DISK_LOW));
   }
 
-  /** Ends a claim. If the piece is still missing, another peer may send it now. */
+  /// Ends a claim. If the piece is still missing, another peer may send it now.
   void release(PeerDownloader source, Download download, int index) {
     inFlight--;
     download.release(source, index);

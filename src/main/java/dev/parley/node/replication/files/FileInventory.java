@@ -15,21 +15,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Finds what the node is missing, by comparing its live files with its disk. Incomplete files for
- * which {@link MissingFiles} has no room are only counted, and paged from the store when they are
- * needed.
- */
+/// Finds what the node is missing, by comparing its live files with its disk. Incomplete files for
+/// which [MissingFiles] has no room are only counted, and paged from the store when they are
+/// needed.
 final class FileInventory {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileInventory.class);
 
-  /** The maximum number of queued file changes; on overflow, a full scan finds them. */
+  /// The maximum number of queued file changes; on overflow, a full scan finds them.
   private static final int MAX_CHANGES = 4_096;
 
   private static final long MIN_SCAN_PAUSE_MILLIS = 1_000;
 
-  /** The cooldown between scans, as a multiple of a scan's duration. */
+  /// The cooldown between scans, as a multiple of a scan's duration.
   private static final int SCAN_PAUSE_FACTOR = 20;
 
   private static final class Count {
@@ -55,16 +53,14 @@ final class FileInventory {
   private long nextScanAt;
   private long lastScanAt;
 
-  /** Whether the next scan ends by asking the peers for the untracked files. */
+  /// Whether the next scan ends by asking the peers for the untracked files.
   private boolean askAfterScan;
 
   private long askedAt;
   private boolean closed;
 
-  /**
-   * @param wake called when a scan or a file may have become due earlier
-   * @param askForUntracked queries all peers for every file that {@link #page} returns
-   */
+  /// @param wake called when a scan or a file may have become due earlier
+  /// @param askForUntracked queries all peers for every file that [#page] returns
   FileInventory(
       Loop loop, LocalFiles files, MissingFiles tracked, Runnable wake, Runnable askForUntracked) {
     this.loop = loop;
@@ -85,7 +81,7 @@ final class FileInventory {
     return tracked.bytes() + untracked.bytes;
   }
 
-  /** Rechecks files whose records have changed. An empty list triggers a full scan. */
+  /// Rechecks files whose records have changed. An empty list triggers a full scan.
   void changed(List<FileRef> refs) {
     wake.run();
     if (refs.isEmpty() || changes.size() + refs.size() > MAX_CHANGES) {
@@ -112,7 +108,7 @@ final class FileInventory {
         });
   }
 
-  /** Rechecks one file, and returns it if it is live and incomplete. */
+  /// Rechecks one file, and returns it if it is live and incomplete.
   Future<@Nullable LiveFile> check(FileRef ref) {
     return files
         .find(ref)
@@ -141,19 +137,19 @@ final class FileInventory {
     return files.state(file).map(state -> MissingFiles.missingBytes(file, state));
   }
 
-  /** Notes that a piece was stored. */
+  /// Notes that a piece was stored.
   void progress(FileRef ref) {
     tracked.progress(ref);
     scanDue |= untracked.files > 0;
     wake.run();
   }
 
-  /** When {@link #tick} may start a scan. */
+  /// When [#tick] may start a scan.
   long nextScanAt() {
     return scanDue ? nextScanAt : lastScanAt + MissingFiles.MAX_BACKOFF_MILLIS;
   }
 
-  /** Starts a scan of all files if one is due. */
+  /// Starts a scan of all files if one is due.
   void tick() {
     scanDue |= loop.now() - lastScanAt >= MissingFiles.MAX_BACKOFF_MILLIS;
     if (scanDue && !scanning && loop.now() >= nextScanAt) {
@@ -171,7 +167,7 @@ final class FileInventory {
         .onComplete(page -> loop.execute(() -> scanned(page, left)), this::scanFailed);
   }
 
-  /** A file whose state cannot be read counts as missing, and does not stop the scan. */
+  /// A file whose state cannot be read counts as missing, and does not stop the scan.
   private Future<Void> count(LiveFile file, Count left) {
     return missingBytes(file)
         .otherwise(file.size())
@@ -220,7 +216,7 @@ final class FileInventory {
     nextScanAt = loop.now() + Math.max(MIN_SCAN_PAUSE_MILLIS, pause);
   }
 
-  /** The next incomplete files. A page may be empty and still have a next one. */
+  /// The next incomplete files. A page may be empty and still have a next one.
   Future<LiveFile.Page> page(@Nullable FileRef after) {
     if (untracked.files == 0) {
       return Future.succeededFuture(tracked.page(after, TransferCodec.MAX_FILES));

@@ -20,22 +20,20 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves piece lists and pieces to peers. Each peer has few slots in a shared queue, so a request
- * flood slows down only its sender.
- */
+/// Serves piece lists and pieces to peers. Each peer has few slots in a shared queue, so a request
+/// flood slows down only its sender.
 final class FileServer {
 
-  /** Allows two streams per peer: the one in use, and briefly its replacement. */
+  /// Allows two streams per peer: the one in use, and briefly its replacement.
   static final StreamLimits STREAMS = new StreamLimits(2, 2);
 
-  /** The pipelining limit per stream. Further requests stay unread, as backpressure. */
+  /// The pipelining limit per stream. Further requests stay unread, as backpressure.
   static final int REQUESTS_PER_STREAM = 4;
 
-  /** How many requests of all peers use the disk at a time. */
+  /// How many requests of all peers use the disk at a time.
   static final int MAX_RUNNING = 4;
 
-  /** Memory for unsent responses. Above it, the stream that has not read for longest is reset. */
+  /// Memory for unsent responses. Above it, the stream that has not read for longest is reset.
   private static final long ANSWER_BYTES =
       Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16);
 
@@ -89,7 +87,7 @@ final class FileServer {
         });
   }
 
-  /** Serves a file request. Unreadable data is reported as missing, so the peer retries later. */
+  /// Serves a file request. Unreadable data is reported as missing, so the peer retries later.
   private Future<byte[]> answer(TransferRequest request) {
     return switch (request) {
       case TransferRequest.Have(var refs) ->

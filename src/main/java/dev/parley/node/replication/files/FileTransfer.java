@@ -19,14 +19,12 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Fetches the bytes of the node's live files in the background, and serves them to its peers. It
- * stores nothing of its own: a restart finds again what is missing. Confined to the libp2p event
- * loop.
- */
+/// Fetches the bytes of the node's live files in the background, and serves them to its peers. It
+/// stores nothing of its own: a restart finds again what is missing. Confined to the libp2p event
+/// loop.
 public final class FileTransfer implements PeerListener {
 
-  /** How many incomplete files have a schedule in memory, of about 400 bytes each. */
+  /// How many incomplete files have a schedule in memory, of about 400 bytes each.
   private static final int MAX_TRACKED = 10_000;
 
   private static final long TICK_MILLIS = 100;
@@ -44,18 +42,16 @@ public final class FileTransfer implements PeerListener {
   private final Map<PeerId, PeerDownloader> sources = new LinkedHashMap<>();
   private final Alarm ticks;
 
-  /** The timer for disk-space checks, while started. */
+  /// The timer for disk-space checks, while started.
   private Loop.@Nullable Timer diskChecks;
 
   private boolean checking;
   private boolean asksAll;
 
-  /**
-   * Starts answering peers; must be called before the host listens.
-   *
-   * @param limit for the bytes of files alone, so that they never delay a peer's records
-   * @param isCatchingUp whether no peer was found to have the same records yet
-   */
+  /// Starts answering peers; must be called before the host listens.
+  ///
+  /// @param limit for the bytes of files alone, so that they never delay a peer's records
+  /// @param isCatchingUp whether no peer was found to have the same records yet
   public FileTransfer(
       Host host, LocalFiles files, PeerByteLimit limit, BooleanSupplier isCatchingUp) {
     this(host, files, limit, isCatchingUp, MAX_TRACKED);
@@ -82,15 +78,13 @@ public final class FileTransfer implements PeerListener {
     host.addListener(this);
   }
 
-  /**
-   * Queries all peers for missing pieces, since behind a load balancer any of them may receive part
-   * of an upload.
-   */
+  /// Queries all peers for missing pieces, since behind a load balancer any of them may receive
+  /// part of an upload.
   public void askAllPeers() {
     asksAll = true;
   }
 
-  /** Begins to look for missing files. */
+  /// Begins to look for missing files.
   public void start() {
     diskChecks = loop.every(DISK_CHECK_MILLIS, this::checkDisk);
     wake();
@@ -102,12 +96,12 @@ public final class FileTransfer implements PeerListener {
     }
   }
 
-  /** Rechecks files whose records have changed. An empty list triggers a full scan. */
+  /// Rechecks files whose records have changed. An empty list triggers a full scan.
   public void changed(List<FileRef> refs) {
     inventory.changed(refs);
   }
 
-  /** Fetches a piece or a list before all others, from the peer that offers it first. */
+  /// Fetches a piece or a list before all others, from the peer that offers it first.
   public void want(LiveFile file, int index) {
     downloads.wanted().add(new TransferRequest.Get(file.ref(), index));
     missing.progress(file.ref());
@@ -142,7 +136,7 @@ public final class FileTransfer implements PeerListener {
         });
   }
 
-  /** Queries only the file's origin while the download progresses, and all peers when it stalls. */
+  /// Queries only the file's origin while the download progresses, and all peers when it stalls.
   private void askFor(LiveFile file, boolean isActive) {
     PeerId originId = PeerId.of(file.origin().view());
     PeerDownloader origin = sources.get(originId);
@@ -199,7 +193,7 @@ public final class FileTransfer implements PeerListener {
         rules.wrongPieces());
   }
 
-  /** Warns if low disk space blocks downloads. A file that no peer has causes no warning. */
+  /// Warns if low disk space blocks downloads. A file that no peer has causes no warning.
   public List<Warning> warnings() {
     if (!downloads.isDiskLow() || inventory.missingFiles() == 0) {
       return List.of();
@@ -210,7 +204,7 @@ public final class FileTransfer implements PeerListener {
     return List.of(new Warning(Warning.Code.FILES_PAUSED, detail));
   }
 
-  /** Stops answering and fetching. */
+  /// Stops answering and fetching.
   public void close() {
     ticks.close();
     if (diskChecks != null) {

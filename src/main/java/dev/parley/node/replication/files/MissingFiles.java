@@ -13,21 +13,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tracks incomplete files and schedules their retries. The backoff is half the time since a file's
- * last progress, so a running upload is followed closely and an unavailable file is polled ever
- * more rarely.
- */
+/// Tracks incomplete files and schedules their retries. The backoff is half the time since a file's
+/// last progress, so a running upload is followed closely and an unavailable file is polled ever
+/// more rarely.
 final class MissingFiles {
 
   static final long MIN_BACKOFF_MILLIS = 250;
   static final long MAX_BACKOFF_MILLIS = 3_600_000;
 
-  /**
-   * An incomplete file whose retry is due.
-   *
-   * @param isActive whether it is new, or has made progress since it was last due
-   */
+  /// An incomplete file whose retry is due.
+  ///
+  /// @param isActive whether it is new, or has made progress since it was last due
   record Due(FileRef ref, boolean isActive) {}
 
   private static final class Entry {
@@ -56,7 +52,7 @@ final class MissingFiles {
     this.capacity = capacity;
   }
 
-  /** Returns the total size of a file's missing pieces. */
+  /// Returns the total size of a file's missing pieces.
   static long missingBytes(LiveFile file, FileState state) {
     BitSet missing = state.missing();
     long bytes = (long) missing.cardinality() * Pieces.PIECE_BYTES;
@@ -78,7 +74,7 @@ final class MissingFiles {
     return entries.size() < capacity || entries.containsKey(ref);
   }
 
-  /** Adds or updates an incomplete file. A new one is due at once. */
+  /// Adds or updates an incomplete file. A new one is due at once.
   void put(LiveFile file, long missingBytes) {
     Entry entry = entries.get(file.ref());
     if (entry == null) {
@@ -97,7 +93,7 @@ final class MissingFiles {
     entry.updatedAt = loop.now();
   }
 
-  /** Notes that a piece has arrived, or that a reader waits: the file is due soon. */
+  /// Notes that a piece has arrived, or that a reader waits: the file is due soon.
   void progress(FileRef ref) {
     Entry entry = entries.get(ref);
     if (entry != null) {
@@ -115,7 +111,7 @@ final class MissingFiles {
     }
   }
 
-  /** Removes the file that is due last, and returns its missing bytes. */
+  /// Removes the file that is due last, and returns its missing bytes.
   long evict() {
     Entry last = schedule.last();
     remove(last.ref());
@@ -130,12 +126,12 @@ final class MissingFiles {
         .forEach(this::remove);
   }
 
-  /** When the next file is due; the maximum if there is none. */
+  /// When the next file is due; the maximum if there is none.
   long nextDueAt() {
     return schedule.isEmpty() ? Long.MAX_VALUE : schedule.first().dueAt;
   }
 
-  /** Takes the next due file and schedules it again. */
+  /// Takes the next due file and schedules it again.
   @Nullable Due nextDue() {
     if (schedule.isEmpty() || schedule.first().dueAt > loop.now()) {
       return null;

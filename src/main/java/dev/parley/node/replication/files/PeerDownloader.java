@@ -25,24 +25,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Fetches from one connected peer: asks what it has, and then for those pieces. Each peer has its
- * own queues, so one that is slow or has thousands of files delays no other.
- */
+/// Fetches from one connected peer: asks what it has, and then for those pieces. Each peer has its
+/// own queues, so one that is slow or has thousands of files delays no other.
 final class PeerDownloader {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerDownloader.class);
 
-  /** The limit on concurrent downloads from one peer. Files that readers wait for may double it. */
+  /// The limit on concurrent downloads from one peer. Files that readers wait for may double it.
   private static final int MAX_DOWNLOADS = 128;
 
   private static final int FIRST_WINDOW = 2;
   private static final int MAX_WINDOW = 16;
 
-  /**
-   * The latency above which the request window shrinks, which limits head-of-line blocking for a
-   * reader's piece.
-   */
+  /// The latency above which the request window shrinks, which limits head-of-line blocking for a
+  /// reader's piece.
   private static final long SLOW_MILLIS = 1_000;
 
   private static final Backoff BACKOFF = new Backoff(1_000, 600_000);
@@ -55,7 +51,7 @@ final class PeerDownloader {
   private final PeerRules rules;
   private final long unlimitedBeforeMs;
 
-  /** The active downloads, least recently served first. */
+  /// The active downloads, least recently served first.
   private final Map<FileRef, Download> downloads = new LinkedHashMap<>();
 
   private @Nullable RequestChannel channel;
@@ -68,10 +64,8 @@ final class PeerDownloader {
   private boolean awake;
   private boolean closed;
 
-  /**
-   * @param unlimitedBeforeMs files with an earlier HLC timestamp do not count against the bandwidth
-   *     limit
-   */
+  /// @param unlimitedBeforeMs files with an earlier HLC timestamp do not count against the
+  ///   bandwidth limit
   PeerDownloader(
       Host host,
       PeerId peer,
@@ -89,12 +83,12 @@ final class PeerDownloader {
     pausedUntil = loop.now();
   }
 
-  /** Returns the remaining backoff for this peer, after a failure or a corrupt piece. */
+  /// Returns the remaining backoff for this peer, after a failure or a corrupt piece.
   long pauseMillis() {
     return Math.max(pausedUntil - loop.now(), rules.penaltyMillis(peer));
   }
 
-  /** Asks for a file, unless the peer is still sending it. */
+  /// Asks for a file, unless the peer is still sending it.
   void ask(LiveFile file) {
     if (!downloads.containsKey(file.ref())) {
       questions.add(file);
@@ -115,7 +109,7 @@ final class PeerDownloader {
     wake();
   }
 
-  /** Schedules the sending of pending requests for the next event loop turn. */
+  /// Schedules the sending of pending requests for the next event loop turn.
   void wake() {
     if (!awake) {
       awake = true;
@@ -169,10 +163,8 @@ final class PeerDownloader {
         .compose(held -> offered(files, held));
   }
 
-  /**
-   * Registers the pieces that the peer offers. A file whose local state is unreadable is skipped
-   * until it is due again.
-   */
+  /// Registers the pieces that the peer offers. A file whose local state is unreadable is skipped
+  /// until it is due again.
   private Future<Void> offered(List<LiveFile> files, List<BitSet> held) {
     List<Integer> offers =
         IntStream.range(0, files.size()).filter(i -> held.get(i) != null).boxed().toList();
@@ -181,7 +173,7 @@ final class PeerDownloader {
         .mapEmpty();
   }
 
-  /** Adds a download for which this peer has offered pieces. */
+  /// Adds a download for which this peer has offered pieces.
   void join(Download download) {
     Download replaced = downloads.put(download.file().ref(), download);
     if (replaced != null && replaced != download) {
@@ -199,7 +191,7 @@ final class PeerDownloader {
     shared.withdraw(this, download);
   }
 
-  /** Requests the pieces that readers await. They may exceed the request window by two. */
+  /// Requests the pieces that readers await. They may exceed the request window by two.
   private void requestWanted() {
     for (TransferRequest.Get wanted : List.copyOf(shared.wanted())) {
       Download download = downloads.get(wanted.ref());
@@ -209,10 +201,8 @@ final class PeerDownloader {
     }
   }
 
-  /**
-   * Requests the next piece, round-robin over the files, so that a large file cannot starve a small
-   * one.
-   */
+  /// Requests the next piece, round-robin over the files, so that a large file cannot starve a
+  /// small one.
   private boolean requestNext() {
     for (Download download : downloads.values()) {
       if (request(download, download.next(this))) {
@@ -286,7 +276,7 @@ final class PeerDownloader {
     }
   }
 
-  /** Backs off from the peer, and then queries all files again. */
+  /// Backs off from the peer, and then queries all files again.
   private void failed(Throwable cause) {
     if (pausedUntil <= loop.now()) {
       LOG.debug("cannot fetch files from {}: {}", peer, cause.toString());
@@ -297,10 +287,8 @@ final class PeerDownloader {
     stop();
   }
 
-  /**
-   * Sends a request to the peer. The future never completes synchronously, so callers may be
-   * iterating.
-   */
+  /// Sends a request to the peer. The future never completes synchronously, so callers may be
+  /// iterating.
   private Future<byte[]> send(TransferRequest request) {
     if (channel == null || channel.isClosed()) {
       Connection connection = closed ? null : host.connection(peer);

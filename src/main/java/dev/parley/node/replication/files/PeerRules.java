@@ -9,7 +9,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The penalties and bandwidth limits for downloading from peers. Both survive a reconnect. */
+/// The penalties and bandwidth limits for downloading from peers. Both survive a reconnect.
 final class PeerRules {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerRules.class);
@@ -32,7 +32,7 @@ final class PeerRules {
     return wrongPieces;
   }
 
-  /** Penalizes a peer for a corrupt piece. Honest nodes verify each piece before sending it. */
+  /// Penalizes a peer for a corrupt piece. Honest nodes verify each piece before sending it.
   void penalize(PeerId peer, LiveFile file) {
     wrongPieces++;
     if (penaltyMillis(peer) == 0) {
@@ -53,7 +53,7 @@ final class PeerRules {
     limit.accountOf(peer.toString()).accept(bytes);
   }
 
-  /** How long the peer is above its bandwidth limit. */
+  /// How long the peer is above its bandwidth limit.
   long debtMillis(PeerId peer) {
     return limit.debtMillis(peer.toString());
   }

@@ -8,13 +8,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The files about which one peer is still to be asked. Those that readers wait for come first. Due
- * files then take turns with a sweep, which pages through all incomplete files.
- */
+/// The files about which one peer is still to be asked. Those that readers wait for come first. Due
+/// files then take turns with a sweep, which pages through all incomplete files.
 final class PendingFileQueries {
 
-  /** The maximum number of queued due files; the overflow is left to a sweep. */
+  /// The maximum number of queued due files; the overflow is left to a sweep.
   private static final int MAX_DUE = 1_024;
 
   private final FileInventory inventory;
@@ -23,7 +21,7 @@ final class PendingFileQueries {
   private boolean sweepDue = true;
   private boolean isSweepNext;
 
-  /** The position at which the running sweep over incomplete files continues. */
+  /// The position at which the running sweep over incomplete files continues.
   private @Nullable FileRef position;
 
   PendingFileQueries(FileInventory inventory) {
@@ -44,7 +42,7 @@ final class PendingFileQueries {
     }
   }
 
-  /** Schedules a sweep over all incomplete files, after any running one. */
+  /// Schedules a sweep over all incomplete files, after any running one.
   void addAll() {
     sweepDue = true;
   }
@@ -61,7 +59,7 @@ final class PendingFileQueries {
     return sweepDue || position != null;
   }
 
-  /** The files for the next request, which may be none. */
+  /// The files for the next request, which may be none.
   Future<List<LiveFile>> next() {
     if (hasUrgent()) {
       return Future.succeededFuture(take(urgent));

@@ -13,19 +13,19 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of the file protocol. The response to a {@code Get} is just the bytes, or empty. */
+/// The messages of the file protocol. The response to a `Get` is just the bytes, or empty.
 final class TransferCodec {
 
   static final String PROTOCOL = "/parley/files/1.0.0";
 
-  /** The maximum number of files in one {@code Have}. */
+  /// The maximum number of files in one `Have`.
   static final int MAX_FILES = 64;
 
   private static final int REF_BYTES = Address.LENGTH + Hash.LENGTH;
 
   static final int MAX_REQUEST_BYTES = 1 + MAX_FILES * REF_BYTES;
 
-  /** The maximum response size: one piece, which is also the size of the longest piece list. */
+  /// The maximum response size: one piece, which is also the size of the longest piece list.
   static final int MAX_ANSWER_BYTES = Pieces.PIECE_BYTES;
 
   private static final byte HAVE = 0;
@@ -91,11 +91,9 @@ final class TransferCodec {
     return index;
   }
 
-  /**
-   * The response to a {@code Have}.
-   *
-   * @param held for each file the indexes of the stored pieces; null without its list
-   */
+  /// The response to a `Have`.
+  ///
+  /// @param held for each file the indexes of the stored pieces; null without its list
   static byte[] encodeHeld(List<@Nullable BitSet> held) {
     List<byte[]> bits = held.stream().map(one -> one == null ? null : one.toByteArray()).toList();
     int length = bits.stream().mapToInt(one -> one == null ? 1 : 3 + one.length).sum();

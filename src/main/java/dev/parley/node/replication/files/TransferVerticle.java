@@ -7,10 +7,8 @@ import dev.parley.node.bus.files.FileWanted;
 import dev.parley.node.replication.HostVerticle;
 import io.vertx.core.Future;
 
-/**
- * Fetches and serves files as long as it is deployed. It passes on what the store and readers
- * publish; the transfers run on the loop of the libp2p host.
- */
+/// Fetches and serves files as long as it is deployed. It passes on what the store and readers
+/// publish; the transfers run on the loop of the libp2p host.
 public final class TransferVerticle extends HostVerticle {
 
   private final FileTransfer transfer;

@@ -1,4 +1,4 @@
-/** Replicates attachments: downloads missing pieces from peers, and serves local pieces to them. */
+/// Replicates attachments: downloads missing pieces from peers, and serves local pieces to them.
 @NullMarked
 package dev.parley.node.replication.files;
 

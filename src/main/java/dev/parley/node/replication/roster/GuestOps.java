@@ -28,17 +28,13 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The roster ops received from one peer that is not admitted yet. Only ops of current admins and
- * their ancestors are stored, so a stranger cannot inject ops. The others are buffered in memory
- * until an admin's op references them.
- */
+/// The roster ops received from one peer that is not admitted yet. Only ops of current admins and
+/// their ancestors are stored, so a stranger cannot inject ops. The others are buffered in memory
+/// until an admin's op references them.
 final class GuestOps {
 
-  /**
-   * The capacity of the op buffer; on overflow, the oldest op is dropped. An honest node needs a
-   * few dozen.
-   */
+  /// The capacity of the op buffer; on overflow, the oldest op is dropped. An honest node needs a
+  /// few dozen.
   private static final int MAX_WAITING = 1_024;
 
   private final Hash network;
@@ -46,12 +42,10 @@ final class GuestOps {
   private final RosterStore store;
   private final RecordVerifier verifier;
 
-  /** The buffered ops, in the order received. */
+  /// The buffered ops, in the order received.
   private final Map<Hash, MemberOp> waiting = new LinkedHashMap<>();
 
-  /**
-   * @param guest the peer's address; null if the peer's key cannot be a node's
-   */
+  /// @param guest the peer's address; null if the peer's key cannot be a node's
   GuestOps(Hash network, @Nullable Address guest, RosterStore store, RecordVerifier verifier) {
     this.network = network;
     this.guest = guest;
@@ -59,10 +53,8 @@ final class GuestOps {
     this.verifier = verifier;
   }
 
-  /**
-   * Buffers a peer's roster ops, and stores those that are allowed. Returns whether any was new.
-   * Fails for a forged op, or one of another group.
-   */
+  /// Buffers a peer's roster ops, and stores those that are allowed. Returns whether any was new.
+  /// Fails for a forged op, or one of another group.
   Future<Boolean> take(List<byte[]> encoded) {
     return verifier
         .workers()
@@ -91,7 +83,7 @@ final class GuestOps {
         });
   }
 
-  /** Stores buffered ops until a fixed point, since each round may appoint further admins. */
+  /// Stores buffered ops until a fixed point, since each round may appoint further admins.
   private Future<Boolean> storeAllowed(boolean anyNew) {
     return ofAdmins()
         .compose(ops -> ops.isEmpty() ? ownJoin() : Future.succeededFuture(ops))
@@ -99,10 +91,8 @@ final class GuestOps {
         .compose(isNew -> isNew ? storeAllowed(true) : Future.succeededFuture(anyNew));
   }
 
-  /**
-   * Selects the buffered ops of current admins, and the create op, from whose author the network id
-   * derives.
-   */
+  /// Selects the buffered ops of current admins, and the create op, from whose author the network
+  /// id derives.
   private Future<List<MemberOp>> ofAdmins() {
     List<Address> authors = waiting.values().stream().map(MemberOp::author).distinct().toList();
     return store
@@ -118,10 +108,8 @@ final class GuestOps {
         });
   }
 
-  /**
-   * Returns the op by which the unadmitted peer has joined as a node, if its invitation is valid
-   * here. No admin's op descends from it until the invitation is revoked.
-   */
+  /// Returns the op by which the unadmitted peer has joined as a node, if its invitation is valid
+  /// here. No admin's op descends from it until the invitation is revoked.
   private Future<List<MemberOp>> ownJoin() {
     MemberOp join = waiting.values().stream().filter(this::addsGuest).findFirst().orElse(null);
     if (join == null) {
@@ -162,7 +150,7 @@ final class GuestOps {
         .map(outcomes -> outcomes.stream().anyMatch(one -> one.status() == Outcome.Status.STORED));
   }
 
-  /** Returns the given ops, followed by their buffered ancestors. */
+  /// Returns the given ops, followed by their buffered ancestors.
   private Map<Hash, MemberOp> withAncestors(List<MemberOp> ops) {
     Map<Hash, MemberOp> found = new LinkedHashMap<>();
     Deque<MemberOp> next = new ArrayDeque<>(ops);
@@ -175,10 +163,8 @@ final class GuestOps {
     return found;
   }
 
-  /**
-   * Verifies ops, and stops at the first invalid one, so that a forger costs only one failed
-   * signature check.
-   */
+  /// Verifies ops, and stops at the first invalid one, so that a forger costs only one failed
+  /// signature check.
   private Map<Hash, RecordVerifier.Verified> verify(Collection<MemberOp> ops) {
     Map<Hash, RecordVerifier.Verified> verified = new HashMap<>();
     for (MemberOp op : ops) {

@@ -10,20 +10,16 @@ import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 
-/**
- * The state shared by all connections of a private node.
- *
- * @param network the network id
- */
+/// The state shared by all connections of a private node.
+///
+/// @param network the network id
 record JoinContext(
     Host host, Hash network, RosterNodes nodes, RosterStore store, RecordVerifier verifier) {
 
   static final String PROTOCOL = "/parley/join/1.0.0";
 
-  /**
-   * The join protocol's request options. The timeout is long, since a {@link JoinRequest.Show}
-   * completes only after all ops. Unadmitted peers have less time.
-   */
+  /// The join protocol's request options. The timeout is long, since a [JoinRequest.Show] completes
+  /// only after all ops. Unadmitted peers have less time.
   static final RequestOptions REQUESTS =
       RequestOptions.DEFAULT
           .withMaxLength(JoinRequest.MAX_BYTES)

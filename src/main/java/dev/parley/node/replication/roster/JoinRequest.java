@@ -9,25 +9,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A request of the join protocol: {@code u8 type} and a body. */
+/// A request of the join protocol: `u8 type` and a body.
 sealed interface JoinRequest {
 
-  /** The maximum number of ids or ops in a request or a response. */
+  /// The maximum number of ids or ops in a request or a response.
   int MAX_ITEMS = 256;
 
-  /** The maximum total size of the ops in one request, excluding their length prefixes. */
+  /// The maximum total size of the ops in one request, excluding their length prefixes.
   int MAX_OPS_BYTES = 60 << 10;
 
   int MAX_BYTES = 64 << 10;
 
   Buffer encode();
 
-  /**
-   * Requests admission. The reply is one byte, a {@link Verdict}.
-   *
-   * @param proof proves knowledge of the network id without revealing it
-   * @param accepts whether the sender would admit the receiver
-   */
+  /// Requests admission. The reply is one byte, a [Verdict].
+  ///
+  /// @param proof proves knowledge of the network id without revealing it
+  /// @param accepts whether the sender would admit the receiver
   record Hello(Hash proof, boolean accepts) implements JoinRequest {
 
     static Hash proof(Hash network, PeerId dialler, PeerId listener) {
@@ -42,7 +40,7 @@ sealed interface JoinRequest {
     }
   }
 
-  /** The response to {@link Hello}. */
+  /// The response to [Hello].
   enum Verdict {
     OTHER_NETWORK,
     NOT_A_NODE,
@@ -60,7 +58,7 @@ sealed interface JoinRequest {
     }
   }
 
-  /** Asks which of these ops the receiver has. The reply is their ids. */
+  /// Asks which of these ops the receiver has. The reply is their ids.
   record Has(List<Hash> ids) implements JoinRequest {
     @Override
     public Buffer encode() {
@@ -68,7 +66,7 @@ sealed interface JoinRequest {
     }
   }
 
-  /** Carries encoded ops in topological order. The response is empty. */
+  /// Carries encoded ops in topological order. The response is empty.
   record Ops(List<byte[]> ops) implements JoinRequest {
     @Override
     public Buffer encode() {
@@ -78,10 +76,8 @@ sealed interface JoinRequest {
     }
   }
 
-  /**
-   * Requests the roster ops that the sender is missing and may see. The reply follows those ops,
-   * and has the receiver's tips. Only admitted peers exchange tips.
-   */
+  /// Requests the roster ops that the sender is missing and may see. The reply follows those ops,
+  /// and has the receiver's tips. Only admitted peers exchange tips.
   record Show(List<Hash> tips) implements JoinRequest {
     @Override
     public Buffer encode() {

@@ -15,27 +15,24 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * The admission handshake with one peer. The dialer sends Hello. If either side rejects the other,
- * both send the roster ops that they may disclose, and the dialer retries once.
- */
+/// The admission handshake with one peer. The dialer sends Hello. If either side rejects the other,
+/// both send the roster ops that they may disclose, and the dialer retries once.
 final class JoinSession {
 
-  /** The limit on an unadmitted peer's requests since it last delivered a new op. */
+  /// The limit on an unadmitted peer's requests since it last delivered a new op.
   private static final int MAX_REQUESTS = 24;
 
-  /** The state shared by all join sessions. */
+  /// The state shared by all join sessions.
   interface Shared {
 
-    /**
-     * Serializes the tasks of all sessions, so that an invitation's last use cannot be spent twice.
-     */
+    /// Serializes the tasks of all sessions, so that an invitation's last use cannot be spent
+    /// twice.
     <T> Future<T> inTurn(Supplier<Future<T>> task);
 
-    /** Whether the removal of this peer may be looked up now, which reads the whole roster. */
+    /// Whether the removal of this peer may be looked up now, which reads the whole roster.
     boolean mayLookUpRemoval(PeerId peer);
 
-    /** Logs a rejected inbound peer for the operator. */
+    /// Logs a rejected inbound peer for the operator.
     void refused(PeerId peer, String reason);
   }
 
@@ -47,10 +44,10 @@ final class JoinSession {
   private final PeerId peer;
   private final GuestOps shown;
 
-  /** Whether the guest has proved that it knows the network id. */
+  /// Whether the guest has proved that it knows the network id.
   private boolean sameNetwork;
 
-  /** Whether the guest would admit this node. */
+  /// Whether the guest would admit this node.
   private boolean accepted;
 
   private boolean hasShown;
@@ -67,7 +64,7 @@ final class JoinSession {
         new GuestOps(context.network(), nodes.addressOf(peer), context.store(), context.verifier());
   }
 
-  /** Asks a peer that this node has dialled to admit it. */
+  /// Asks a peer that this node has dialled to admit it.
   void start() {
     hello()
         .compose(
@@ -81,7 +78,7 @@ final class JoinSession {
             failure -> guest.refuse(explain(failure)));
   }
 
-  /** Returns whether both sides have admitted each other. */
+  /// Returns whether both sides have admitted each other.
   private Future<Boolean> hello() {
     Hash proof = JoinRequest.Hello.proof(context.network(), context.host().peerId(), peer);
     return nodes
@@ -119,7 +116,7 @@ final class JoinSession {
         : String.valueOf(failure.getMessage());
   }
 
-  /** Handles a request of the unadmitted peer. Any failure ends the session. */
+  /// Handles a request of the unadmitted peer. Any failure ends the session.
   Future<Buffer> answer(Buffer request) {
     return Future.succeededFuture(request)
         .map(JoinRequest::decode)
@@ -183,10 +180,8 @@ final class JoinSession {
         });
   }
 
-  /**
-   * Sends the roster's ops to a node that rejects this one. A removed node is sent only its
-   * removal.
-   */
+  /// Sends the roster's ops to a node that rejects this one. A removed node is sent only its
+  /// removal.
   private Future<Void> show() {
     if (hasShown) {
       return Future.succeededFuture();

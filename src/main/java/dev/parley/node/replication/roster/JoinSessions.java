@@ -14,22 +14,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The admission handshakes of a private node with its unadmitted peers (guests). Confined to the
- * libp2p event loop.
- */
+/// The admission handshakes of a private node with its unadmitted peers (guests). Confined to the
+/// libp2p event loop.
 final class JoinSessions implements JoinSession.Shared {
 
   private static final Logger LOG = LoggerFactory.getLogger(JoinSessions.class);
 
   private static final long REMOVAL_MILLIS = 10_000;
 
-  /** The minimum interval between log lines, which strangers can trigger. */
+  /// The minimum interval between log lines, which strangers can trigger.
   private static final long LINE_MILLIS = 60_000;
 
   private static final long SAME_PEER_LINE_MILLIS = 3_600_000;
 
-  /** The number of peers for which the times of the last lookup and log line are cached. */
+  /// The number of peers for which the times of the last lookup and log line are cached.
   private static final int MAX_REMEMBERED = 256;
 
   private final JoinContext context;
@@ -55,7 +53,7 @@ final class JoinSessions implements JoinSession.Shared {
     }
   }
 
-  /** Returns a connection's admission handshake; null once the connection is admitted or closed. */
+  /// Returns a connection's admission handshake; null once the connection is admitted or closed.
   @Nullable JoinSession of(Connection connection) {
     return sessions.get(connection);
   }

@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Sends a peer the roster ops that it is missing, oldest first. */
+/// Sends a peer the roster ops that it is missing, oldest first.
 final class MissingOpsSender {
 
-  /**
-   * The search rounds for the peer's position in the op history. Each narrows it 256-fold; the
-   * remainder is sent.
-   */
+  /// The search rounds for the peer's position in the op history. Each narrows it 256-fold; the
+  /// remainder is sent.
   private static final int ROUNDS = 3;
 
   private final RosterStore store;
@@ -31,13 +29,11 @@ final class MissingOpsSender {
     this.had = new ArrayList<>(had);
   }
 
-  /**
-   * Sends ops with their ancestors. After an interruption, the next call resumes from what the peer
-   * has.
-   *
-   * @param peer sends a request to the peer
-   * @param had ops that the peer is known to have
-   */
+  /// Sends ops with their ancestors. After an interruption, the next call resumes from what the
+  /// peer has.
+  ///
+  /// @param peer sends a request to the peer
+  /// @param had ops that the peer is known to have
   static Future<Void> show(
       RosterStore store,
       Function<JoinRequest, Future<Buffer>> peer,
@@ -53,7 +49,7 @@ final class MissingOpsSender {
         .compose(sender::send);
   }
 
-  /** Returns whether the peer has any of these ops. */
+  /// Returns whether the peer has any of these ops.
   private Future<Boolean> ask(List<Hash> ids) {
     return peer.apply(new JoinRequest.Has(ids)).map(JoinRequest::decodeIds).map(had::addAll);
   }

@@ -18,40 +18,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/**
- * Dials the other nodes of the roster, with exponential backoff. Confined to the libp2p event loop.
- */
+/// Dials the other nodes of the roster, with exponential backoff. Confined to the libp2p event
+/// loop.
 final class NodeDialer implements PeerListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeDialer.class);
 
-  /** With this many connections, no further node is dialled from the list. */
+  /// With this many connections, no further node is dialled from the list.
   private static final int MAX_CONNECTED = 64;
 
   private static final int MAX_DIALS = 8;
   private static final Backoff BACKOFF = new Backoff(1_000, 30_000);
 
-  /**
-   * How many dials that reach another peer are repeated without backoff. A load balancer picks the
-   * wanted node only by chance.
-   */
+  /// How many dials that reach another peer are repeated without backoff. A load balancer picks the
+  /// wanted node only by chance.
   private static final int MAX_MISDIRECTED = 100;
 
-  /** The minimum lifetime of a connection that resets the dial backoff. */
+  /// The minimum lifetime of a connection that resets the dial backoff.
   private static final long STABLE_MILLIS = 10_000;
 
-  /** The number of failed dials before one is logged. A single failure may be just a restart. */
+  /// The number of failed dials before one is logged. A single failure may be just a restart.
   private static final int FAILURES_BEFORE_LOG = 2;
 
-  /** A node that is being dialled, or is not connected. */
+  /// A node that is being dialled, or is not connected.
   private static final class Target {
     private final Redialer dialer;
     private Set<Multiaddr> addresses = Set.of();
 
-    /** Dials since the last stable connection, also those that succeeded. */
+    /// Dials since the last stable connection, also those that succeeded.
     private int dials;
 
-    /** Those of the dials that have reached another peer. */
+    /// Those of the dials that have reached another peer.
     private int misdirected;
 
     private long dialledAt;
@@ -83,7 +80,7 @@ final class NodeDialer implements PeerListener {
     this.loop = host.loop();
   }
 
-  /** Dials those of these nodes that are due. A node with new addresses is due at once. */
+  /// Dials those of these nodes that are due. A node with new addresses is due at once.
   void dial(Map<PeerId, Set<Multiaddr>> nodes) {
     targets.keySet().retainAll(nodes.keySet());
     nodes.forEach((peer, addresses) -> {
@@ -106,7 +103,7 @@ final class NodeDialer implements PeerListener {
     return targets.values().stream().anyMatch(target -> target.dialer.failures() > 0);
   }
 
-  /** Returns why the last dial failed, by the id of each node that is not connected. */
+  /// Returns why the last dial failed, by the id of each node that is not connected.
   Map<String, String> errors() {
     Map<String, String> errors = new LinkedHashMap<>();
     targets.forEach((peer, target) -> {
@@ -117,7 +114,7 @@ final class NodeDialer implements PeerListener {
     return errors;
   }
 
-  /** Resets the dial backoff of all nodes. */
+  /// Resets the dial backoff of all nodes.
   void reset() {
     targets.values().forEach(Target::reset);
   }

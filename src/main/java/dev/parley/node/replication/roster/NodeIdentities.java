@@ -29,17 +29,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the identities of the roster's nodes, and keeps this node's own one current. */
+/// Reads the identities of the roster's nodes, and keeps this node's own one current.
 final class NodeIdentities {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeIdentities.class);
 
-  /** The number of identities read per refresh. A larger network is read in rotation. */
+  /// The number of identities read per refresh. A larger network is read in rotation.
   private static final int PAGE = 64;
 
   private static final int PAGE_BYTES = 1 << 20;
 
-  /** An identity that a node has signed with its own key. Its URL is the last of the addresses. */
+  /// An identity that a node has signed with its own key. Its URL is the last of the addresses.
   record Published(Identity identity, PeerId peer, List<Multiaddr> addresses) {}
 
   private final JoinContext context;
@@ -58,12 +58,12 @@ final class NodeIdentities {
     return published.values();
   }
 
-  /** Whether the last refresh had nothing to publish. */
+  /// Whether the last refresh had nothing to publish.
   boolean isOwnCurrent() {
     return isOwnCurrent;
   }
 
-  /** Reads the store again, and publishes this node's identity if the stored one is outdated. */
+  /// Reads the store again, and publishes this node's identity if the stored one is outdated.
   void refresh() {
     if (busy) {
       return;

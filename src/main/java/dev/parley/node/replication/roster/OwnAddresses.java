@@ -12,14 +12,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides which addresses a node publishes, and which published ones it dials. A private address
- * refers to a different machine in each network, and a hostile node could use one to target this
- * node's LAN.
- */
+/// Decides which addresses a node publishes, and which published ones it dials. A private address
+/// refers to a different machine in each network, and a hostile node could use one to target this
+/// node's LAN.
 record OwnAddresses(Host host, RosterOptions options) {
 
-  /** The TCP addresses of the widest scope that this node has, the best first. */
+  /// The TCP addresses of the widest scope that this node has, the best first.
   List<Multiaddr> published() {
     List<Multiaddr> own = new ArrayList<>(host.addresses());
     own.removeIf(address -> !address.isTcp() || !isPublished(address));
@@ -37,7 +35,7 @@ record OwnAddresses(Host host, RosterOptions options) {
         .toList();
   }
 
-  /** The URL for the list of nodes; null if it is not known, or of no use to the others. */
+  /// The URL for the list of nodes; null if it is not known, or of no use to the others.
   @Nullable URI publishedUrl() {
     return atUrl(1).filter(address -> !isPublished(address)).isPresent() ? null : url();
   }
@@ -46,18 +44,14 @@ record OwnAddresses(Host host, RosterOptions options) {
     return Reach.of(address).isSharedWith(narrowest());
   }
 
-  /**
-   * Whether a published address may be dialled: its scope must be at least as wide as this node's.
-   */
+  /// Whether a published address may be dialled: its scope must be at least as wide as this node's.
   boolean mayDial(Multiaddr address) {
     Reach own = widest(Stream.concat(host.addresses().stream(), atUrl(1).stream()));
     return isPublished(address) && Reach.of(address).isSharedWith(shared(own));
   }
 
-  /**
-   * Returns the narrowest address scope worth publishing. Loopback qualifies only while the network
-   * spans one machine.
-   */
+  /// Returns the narrowest address scope worth publishing. Loopback qualifies only while the
+  /// network spans one machine.
   private Reach narrowest() {
     boolean spansMachines =
         Stream.concat(options.introducers().stream().limit(1), atUrl(1).stream())

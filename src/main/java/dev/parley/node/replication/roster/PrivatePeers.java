@@ -25,20 +25,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes a libp2p host a node of a private network. Confined to the libp2p event loop. */
+/// Makes a libp2p host a node of a private network. Confined to the libp2p event loop.
 public final class PrivatePeers implements AdmissionPolicy {
 
   private static final Logger LOG = LoggerFactory.getLogger(PrivatePeers.class);
 
   private static final long TICK_MILLIS = 1_000;
 
-  /** The tick interval of a single node, which only has to notice changes of its own addresses. */
+  /// The tick interval of a single node, which only has to notice changes of its own addresses.
   private static final long IDLE_TICK_MILLIS = 10_000;
 
-  /** The dial interval of a removed node, whose removal may still become unauthorized. */
+  /// The dial interval of a removed node, whose removal may still become unauthorized.
   private static final long REMOVED_DIAL_MILLIS = 3_600_000;
 
-  /** The length of a removed node's dial window: enough to retry dials that have timed out. */
+  /// The length of a removed node's dial window: enough to retry dials that have timed out.
   private static final long REMOVED_WINDOW_MILLIS = 60_000;
 
   private static final StreamLimits STREAMS = new StreamLimits(4, 4);
@@ -57,12 +57,12 @@ public final class PrivatePeers implements AdmissionPolicy {
   private boolean isStarted;
   private boolean removed;
 
-  /** When a removed node may next begin to dial, and until when it may dial now. */
+  /// When a removed node may next begin to dial, and until when it may dial now.
   private long nextWindow;
 
   private long windowEnd;
 
-  /** Must be called before the host listens. No peer is admitted until the roster is loaded. */
+  /// Must be called before the host listens. No peer is admitted until the roster is loaded.
   public PrivatePeers(
       Host host, RosterOptions options, RosterStore store, RecordVerifier verifier) {
     this.host = host;
@@ -83,7 +83,7 @@ public final class PrivatePeers implements AdmissionPolicy {
     host.addListener(dialer);
   }
 
-  /** Reads the roster, and begins to publish this node's identity and to dial the others. */
+  /// Reads the roster, and begins to publish this node's identity and to dial the others.
   public Future<Void> start() {
     isStarted = true;
     ticks.within(TICK_MILLIS);
@@ -95,32 +95,32 @@ public final class PrivatePeers implements AdmissionPolicy {
     nodes.update(roster);
   }
 
-  /** Compares the roster with a connected peer. Fails if the peer is no longer connected then. */
+  /// Compares the roster with a connected peer. Fails if the peer is no longer connected then.
   public Future<Void> compareRoster(PeerId peer) {
     return sync.compare(peer);
   }
 
-  /** Whether a peer is a node of the roster. */
+  /// Whether a peer is a node of the roster.
   public boolean isNode(PeerId peer) {
     return nodes.contains(peer);
   }
 
-  /** Whether this node knows that it is no longer in the roster. */
+  /// Whether this node knows that it is no longer in the roster.
   public boolean isRemoved() {
     return removed;
   }
 
-  /** Whether the roster has no other node than this one. */
+  /// Whether the roster has no other node than this one.
   public boolean isOnlyNode() {
     return nodes.all().equals(List.of(nodes.self()));
   }
 
-  /** Whether the last dial to another node of the roster has failed. */
+  /// Whether the last dial to another node of the roster has failed.
   public boolean missesNode() {
     return dialer.anyFails();
   }
 
-  /** Returns why the last dial failed, by the id of each node that is not connected. */
+  /// Returns why the last dial failed, by the id of each node that is not connected.
   public Map<String, String> dialErrors() {
     return dialer.errors();
   }
@@ -170,10 +170,8 @@ public final class PrivatePeers implements AdmissionPolicy {
     }
   }
 
-  /**
-   * Returns the dial addresses of all nodes. An introducer's initial addresses are kept, since they
-   * may be the only reachable ones.
-   */
+  /// Returns the dial addresses of all nodes. An introducer's initial addresses are kept, since
+  /// they may be the only reachable ones.
   private Map<PeerId, Set<Multiaddr>> addressesOfNodes() {
     Map<PeerId, Set<Multiaddr>> found = new LinkedHashMap<>();
     for (NodeIdentities.Published node : identities.all()) {
@@ -214,10 +212,8 @@ public final class PrivatePeers implements AdmissionPolicy {
     sessions.add(guest);
   }
 
-  /**
-   * Serves a join-protocol stream. The limits on stream count and message length bound its memory,
-   * so it needs no budget.
-   */
+  /// Serves a join-protocol stream. The limits on stream count and message length bound its memory,
+  /// so it needs no budget.
   private void serve(Stream stream) {
     Connection connection = stream.connection();
     Requests.answer(
@@ -234,7 +230,7 @@ public final class PrivatePeers implements AdmissionPolicy {
         : session.answer(request);
   }
 
-  /** Stops dialling. The host should be closed next. */
+  /// Stops dialling. The host should be closed next.
   public void close() {
     ticks.close();
     host.removeListener(dialer);

@@ -22,13 +22,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which peers are nodes of the network, by the roster that this node has. Confined to the libp2p
- * event loop.
- */
+/// Which peers are nodes of the network, by the roster that this node has. Confined to the libp2p
+/// event loop.
 final class RosterNodes {
 
-  /** The size of the cache from peer ids to addresses; deriving one decompresses a curve point. */
+  /// The size of the cache from peer ids to addresses; deriving one decompresses a curve point.
   private static final int MAX_ADDRESSES = 1_024;
 
   private final RosterStore store;
@@ -36,21 +34,19 @@ final class RosterNodes {
   private final Runnable onChange;
   private final Map<PeerId, Optional<Address>> addresses = new BoundedMap<>(MAX_ADDRESSES);
 
-  /** The introducers that the roster says nothing about yet; empty once it has arrived. */
+  /// The introducers that the roster says nothing about yet; empty once it has arrived.
   private final Set<Address> introducers = new LinkedHashSet<>();
 
   private Map<Address, Hash> adds = new LinkedHashMap<>();
   private @Nullable RosterSummary roster;
 
-  /** Whether this node had no add when it started; null until the store has said so. */
+  /// Whether this node had no add when it started; null until the store has said so.
   private @Nullable Boolean isNew;
 
   private boolean hasAdd;
   private boolean hasCompared;
 
-  /**
-   * @param onChange called when the set of accepted peers may have changed
-   */
+  /// @param onChange called when the set of accepted peers may have changed
   RosterNodes(RosterStore store, PeerId self, List<PeerId> introducers, Runnable onChange) {
     this.store = store;
     this.self = addressOf(self);
@@ -61,7 +57,7 @@ final class RosterNodes {
         .forEach(this.introducers::add);
   }
 
-  /** The address by which a peer would be in the roster; null if its key is of another kind. */
+  /// The address by which a peer would be in the roster; null if its key is of another kind.
   @Nullable Address addressOf(PeerId peer) {
     return addresses.computeIfAbsent(peer, RosterNodes::derive).orElse(null);
   }
@@ -74,7 +70,7 @@ final class RosterNodes {
     }
   }
 
-  /** Reloads the roster from the store, since a published update may still be in transit. */
+  /// Reloads the roster from the store, since a published update may still be in transit.
   Future<Void> refresh() {
     return store.query(new Query.CurrentRoster()).compose(this::update);
   }
@@ -119,38 +115,36 @@ final class RosterNodes {
     onChange.run();
   }
 
-  /**
-   * Whether a key's roster status can be relied on. The store may report a node before the updated
-   * roster arrives here, and it would then look like a removed node.
-   */
+  /// Whether a key's roster status can be relied on. The store may report a node before the updated
+  /// roster arrives here, and it would then look like a removed node.
   private boolean isKnown(@Nullable Address key, RosterStatus rosterStatus) {
     return rosterStatus == RosterStatus.NODE
         ? adds.containsKey(key)
         : rosterStatus != RosterStatus.STRANGER;
   }
 
-  /** Notes that this node has received the roster of another node. */
+  /// Notes that this node has received the roster of another node.
   void compared() {
     hasCompared = true;
   }
 
-  /** Whether a peer is authorized for gossip, sync and the other protocols. */
+  /// Whether a peer is authorized for gossip, sync and the other protocols.
   boolean accepts(PeerId peer) {
     Address address = addressOf(peer);
     return adds.containsKey(address) || isNew != null && introducers.contains(address);
   }
 
-  /** Whether the roster has a peer as a node. That of an introducer may not have arrived yet. */
+  /// Whether the roster has a peer as a node. That of an introducer may not have arrived yet.
   boolean contains(PeerId peer) {
     return adds.containsKey(addressOf(peer));
   }
 
-  /** Whether this node is a node of its roster. */
+  /// Whether this node is a node of its roster.
   boolean isIn() {
     return adds.containsKey(self);
   }
 
-  /** Whether this node was in the network, and no longer is. */
+  /// Whether this node was in the network, and no longer is.
   boolean isRemoved() {
     return hasAdd && !isIn();
   }
@@ -163,10 +157,8 @@ final class RosterNodes {
     return List.copyOf(adds.keySet());
   }
 
-  /**
-   * Returns the ops that a peer must have with all their ancestors: the roster's heads, and the
-   * adds of both nodes, which are not heads if an invitation signed them.
-   */
+  /// Returns the ops that a peer must have with all their ancestors: the roster's heads, and the
+  /// adds of both nodes, which are not heads if an invitation signed them.
   Future<List<Hash>> tipsFor(PeerId peer) {
     return store
         .ops(new RosterQuery.Heads())

@@ -17,15 +17,15 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 
-/** The store of this node. Futures complete on the loop of the caller. */
+/// The store of this node. Futures complete on the loop of the caller.
 public interface RosterStore {
 
   <T> Future<T> query(Query<T> query);
 
-  /** Stores a record that this node has signed, as a client's. */
+  /// Stores a record that this node has signed, as a client's.
   Future<Outcome> publish(SignedRecord record);
 
-  /** The store's verticles on the event bus. */
+  /// The store's verticles on the event bus.
   static RosterStore onBus(Vertx vertx, Addresses addresses) {
     return new RosterStore() {
       @Override
@@ -52,7 +52,7 @@ public interface RosterStore {
     return query(query).map(RosterQuery.Ops::ids);
   }
 
-  /** The encoded records with these keys, in their order, as many as exist and fit. */
+  /// The encoded records with these keys, in their order, as many as exist and fit.
   default Future<List<byte[]>> records(Domain domain, List<Hash> keys, int maxBytes) {
     return query(new SyncQuery.ByKey(domain, keys, maxBytes)).map(SyncResponse.Records::records);
   }

@@ -11,9 +11,8 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Compares the roster with an admitted peer, in both directions. Confined to the libp2p event loop.
- */
+/// Compares the roster with an admitted peer, in both directions. Confined to the libp2p event
+/// loop.
 final class RosterSync {
 
   private static final Logger LOG = LoggerFactory.getLogger(RosterSync.class);
@@ -26,10 +25,8 @@ final class RosterSync {
     this.nodes = context.nodes();
   }
 
-  /**
-   * Exchanges the admins' roster ops with a peer. Fails only if the peer disconnects, since a
-   * roster failure must not block other records.
-   */
+  /// Exchanges the admins' roster ops with a peer. Fails only if the peer disconnects, since a
+  /// roster failure must not block other records.
   Future<Void> compare(PeerId peer) {
     Connection connection = context.host().connection(peer);
     return (connection == null ? Future.<Void>succeededFuture() : exchange(connection))
@@ -56,7 +53,7 @@ final class RosterSync {
         .mapEmpty();
   }
 
-  /** Sends a peer the roster ops that it is missing, and returns this node's tips. */
+  /// Sends a peer the roster ops that it is missing, and returns this node's tips.
   private Future<List<Hash>> show(Connection connection, List<Hash> theirs) {
     return nodes
         .tipsFor(connection.remotePeer())
@@ -66,10 +63,8 @@ final class RosterSync {
                 .map(tips));
   }
 
-  /**
-   * Handles a roster request of an admitted peer. Its ops are not filtered, since it could send any
-   * op by sync too.
-   */
+  /// Handles a roster request of an admitted peer. Its ops are not filtered, since it could send
+  /// any op by sync too.
   Future<Buffer> answer(Connection connection, JoinRequest request) {
     return switch (request) {
       case JoinRequest.Show(var tips) -> show(connection, tips).map(JoinRequest::encodeIds);

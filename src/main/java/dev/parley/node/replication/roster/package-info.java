@@ -1,7 +1,5 @@
-/**
- * Peer authorization in a private network: admits only the roster's nodes, replicates the roster to
- * them, and dials them.
- */
+/// Peer authorization in a private network: admits only the roster's nodes, replicates the roster
+/// to them, and dials them.
 @NullMarked
 package dev.parley.node.replication.roster;
 

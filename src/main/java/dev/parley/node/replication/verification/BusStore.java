@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Client of the store's verticles on the event bus. */
+/// Client of the store's verticles on the event bus.
 public final class BusStore implements RecordStore {
 
   private final Vertx vertx;
@@ -26,10 +26,8 @@ public final class BusStore implements RecordStore {
   private final InstantSource clock;
   private final boolean isPrivate;
 
-  /**
-   * The retention cutoffs, cached for a few seconds. A stale value is harmless, since the store
-   * applies its own.
-   */
+  /// The retention cutoffs, cached for a few seconds. A stale value is harmless, since the store
+  /// applies its own.
   private final Map<Domain, Long> cutoffs = new ConcurrentHashMap<>();
 
   public BusStore(Vertx vertx, Addresses addresses, InstantSource clock, boolean isPrivate) {
@@ -49,7 +47,7 @@ public final class BusStore implements RecordStore {
     return submit(new Submission(records, Source.REPLICA, false));
   }
 
-  /** Applies the verified records of a sibling, and completes when they are durable. */
+  /// Applies the verified records of a sibling, and completes when they are durable.
   public Future<List<Outcome>> commit(List<SignedRecord> records) {
     return submit(new Submission(records, Source.SIBLING, true));
   }

@@ -14,10 +14,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The thread pool of one node; several nodes in one Vert.x do not share it. */
+/// The thread pool of one node; several nodes in one Vert.x do not share it.
 public final class NodeWorkerPool implements WorkerPool, AutoCloseable {
 
-  /** The task queue's capacity. Each task holds one gossip message or a few records. */
+  /// The task queue's capacity. Each task holds one gossip message or a few records.
   private static final int QUEUE = 4_096;
 
   private static final int IDLE_SECONDS = 30;
@@ -26,7 +26,7 @@ public final class NodeWorkerPool implements WorkerPool, AutoCloseable {
   private final ThreadPoolExecutor threads;
   private final List<Runnable> completions = new ArrayList<>();
 
-  /** Futures complete on the current context of {@code vertx}. */
+  /// Futures complete on the current context of `vertx`.
   public NodeWorkerPool(Vertx vertx, String name, int threadCount) {
     context = vertx.getOrCreateContext();
     threads =
@@ -62,7 +62,7 @@ public final class NodeWorkerPool implements WorkerPool, AutoCloseable {
     completeLater(completion);
   }
 
-  /** Wakes the loop once for all tasks that end before its next turn. */
+  /// Wakes the loop once for all tasks that end before its next turn.
   private void completeLater(Runnable completion) {
     boolean first;
     synchronized (completions) {

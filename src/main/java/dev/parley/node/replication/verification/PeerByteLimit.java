@@ -7,19 +7,15 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/**
- * A token-bucket limit on the bytes of new records per peer. Bytes are charged after storing, so a
- * peer can go into debt, which delays its next records. Not thread-safe.
- */
+/// A token-bucket limit on the bytes of new records per peer. Bytes are charged after storing, so a
+/// peer can go into debt, which delays its next records. Not thread-safe.
 public final class PeerByteLimit {
 
-  /** The burst size, in seconds at the allowed rate. */
+  /// The burst size, in seconds at the allowed rate.
   private static final int BURST_SECONDS = 600;
 
-  /**
-   * The maximum number of tracked senders. The least recently active is evicted, which clears its
-   * debt.
-   */
+  /// The maximum number of tracked senders. The least recently active is evicted, which clears its
+  /// debt.
   private static final int MAX_SENDERS = 4_096;
 
   private static final int KIB = 1_024;
@@ -32,7 +28,7 @@ public final class PeerByteLimit {
   private static final class Account {
     private final TokenBucket kib;
 
-    /** The remainder below one KiB, which is not charged yet. */
+    /// The remainder below one KiB, which is not charged yet.
     private long bytes;
 
     private Account(TokenBucket kib) {
@@ -40,11 +36,9 @@ public final class PeerByteLimit {
     }
   }
 
-  /**
-   * @param kibPerSecond 0 for no limit
-   * @param now monotonic milliseconds
-   * @param senderOf what a peer id is charged to; peers with equal results share the limit
-   */
+  /// @param kibPerSecond 0 for no limit
+  /// @param now monotonic milliseconds
+  /// @param senderOf what a peer id is charged to; peers with equal results share the limit
   public PeerByteLimit(int kibPerSecond, LongSupplier now, Function<String, Object> senderOf) {
     this.kibPerSecond = kibPerSecond;
     this.now = now;
@@ -55,7 +49,7 @@ public final class PeerByteLimit {
     return new PeerByteLimit(0, () -> 0, peer -> peer);
   }
 
-  /** Returns a callback that charges stored bytes to a peer, even after it has disconnected. */
+  /// Returns a callback that charges stored bytes to a peer, even after it has disconnected.
   public LongConsumer accountOf(String peer) {
     if (kibPerSecond == 0) {
       return _ -> {};
@@ -73,7 +67,7 @@ public final class PeerByteLimit {
         new TokenBucket(kibPerSecond, BURST_SECONDS * kibPerSecond, now.getAsLong()));
   }
 
-  /** How long the peer's next records must wait; 0 if it is within its limit. */
+  /// How long the peer's next records must wait; 0 if it is within its limit.
   public long debtMillis(String peer) {
     Account account = kibPerSecond == 0 ? null : accounts.get(senderOf.apply(peer));
     return account == null ? 0 : account.kib.takeInAdvance(0, now.getAsLong());

@@ -19,35 +19,29 @@ import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Counts the bytes of the new records that each peer has brought in the last day, so that an admin
- * sees which node floods. Not thread-safe.
- */
+/// Counts the bytes of the new records that each peer has brought in the last day, so that an admin
+/// sees which node floods. Not thread-safe.
 public final class PeerBytes {
 
-  /** The maximum number of tracked peers; the least recently active is evicted. */
+  /// The maximum number of tracked peers; the least recently active is evicted.
   private static final int MAX_PEERS = 1_024;
 
-  /**
-   * The maximum number of authors awaiting a roster lookup. The bytes of further ones are not
-   * attributed to strangers.
-   */
+  /// The maximum number of authors awaiting a roster lookup. The bytes of further ones are not
+  /// attributed to strangers.
   private static final int MAX_AUTHORS = 65_536;
 
   private static final int AUTHORS_AT_ONCE = 1_000;
   private static final int HOURS = 24;
   private static final long HOUR_MILLIS = 3_600_000;
 
-  /**
-   * @param strangerBytes the part whose authors were not in the roster when it arrived. Group links
-   *     sign joins and are not in the roster, so joins are included only from {@link
-   *     Storage#ORDINARY_JOIN_BYTES} on.
-   */
+  /// @param strangerBytes the part whose authors were not in the roster when it arrived. Group
+  ///   links sign joins and are not in the roster, so joins are included only from
+  ///   [Storage#ORDINARY_JOIN_BYTES] on.
   public record Total(long bytes, long strangerBytes) {}
 
   private record Sender(String peer, Address author, boolean isJoin) {}
 
-  /** The sums of one peer for each hour, in a ring. */
+  /// The sums of one peer for each hour, in a ring.
   private static final class Day {
     private final long[] hours = new long[HOURS];
     private final long[] bytes = new long[HOURS];
@@ -84,7 +78,7 @@ public final class PeerBytes {
     this.nowMs = nowMs;
   }
 
-  /** From now on, keeps the authors of new records for {@link #checkAuthors}. */
+  /// From now on, keeps the authors of new records for [#checkAuthors].
   public void countStrangers(Function<List<Address>, Future<List<RosterStatus>>> rosterStatuses) {
     this.rosterStatuses = rosterStatuses;
   }
@@ -99,7 +93,7 @@ public final class PeerBytes {
     }
   }
 
-  /** Looks up the authors that have arrived since the last call, in batches. */
+  /// Looks up the authors that have arrived since the last call, in batches.
   public void checkAuthors() {
     if (checking || unchecked.isEmpty()) {
       return;
@@ -126,12 +120,12 @@ public final class PeerBytes {
     }
   }
 
-  /** Whether a peer has brought any new record. */
+  /// Whether a peer has brought any new record.
   public boolean contains(String peer) {
     return days.containsKey(peer);
   }
 
-  /** The sums of the last 24 hours, by peer id. */
+  /// The sums of the last 24 hours, by peer id.
   public Map<String, Total> lastDay() {
     long hour = hour();
     Map<String, Total> totals = new LinkedHashMap<>();

@@ -25,14 +25,12 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Authenticates records from peers: checks their timestamps and signatures on a worker pool, and
- * submits the valid ones to the writer. Gossip and sync share one instance and its signature cache,
- * so a record that arrives both ways is verified once.
- */
+/// Authenticates records from peers: checks their timestamps and signatures on a worker pool, and
+/// submits the valid ones to the writer. Gossip and sync share one instance and its signature
+/// cache, so a record that arrives both ways is verified once.
 public final class RecordVerifier implements Replica {
 
-  /** The number of records that one worker task verifies. */
+  /// The number of records that one worker task verifies.
   private static final int CHUNK = 64;
 
   private final RecordStore store;
@@ -60,22 +58,18 @@ public final class RecordVerifier implements Replica {
 
   public enum Verdict {
     VALID,
-    /** Ahead of this node's clock or past its retention: not stored now, and not penalized. */
+    /// Ahead of this node's clock or past its retention: not stored now, and not penalized.
     UNTIMELY,
-    /**
-     * Not signed by its author, or its HLC timestamp is too far from the time that the author
-     * signed.
-     */
+    /// Not signed by its author, or its HLC timestamp is too far from the time that the author
+    /// signed.
     FORGED
   }
 
-  /**
-   * A record with its verdict.
-   *
-   * @param record null if it could not be decoded
-   * @param isNew whether it is valid and its signature was not verified before, under any HLC
-   *     timestamp
-   */
+  /// A record with its verdict.
+  ///
+  /// @param record null if it could not be decoded
+  /// @param isNew whether it is valid and its signature was not verified before, under any HLC
+  ///   timestamp
   public record Verified(@Nullable SignedRecord record, Verdict verdict, boolean isNew) {
 
     private Verified(@Nullable SignedRecord record, Verdict verdict) {
@@ -83,20 +77,18 @@ public final class RecordVerifier implements Replica {
     }
   }
 
-  /** Verifies records on the calling thread, which must be a worker. */
+  /// Verifies records on the calling thread, which must be a worker.
   public List<Verified> verify(List<? extends SignedRecord> records) {
     return records.stream().map(this::verify).toList();
   }
 
-  /** Whether a signal was signed by its author. The check runs on a worker. */
+  /// Whether a signal was signed by its author. The check runs on a worker.
   public Future<Boolean> isSigned(Signal signal) {
     return workers.run(() -> uncached.verify(signal));
   }
 
-  /**
-   * Verifies a record on the calling worker without marking it as seen, so that gossip still
-   * forwards it when it arrives there too.
-   */
+  /// Verifies a record on the calling worker without marking it as seen, so that gossip still
+  /// forwards it when it arrives there too.
   public Verified verifyAheadOfGossip(SignedRecord record) {
     return verify(record, false);
   }
@@ -105,7 +97,7 @@ public final class RecordVerifier implements Replica {
     return verify(record, true);
   }
 
-  /** Verifies a record: first its timestamps, which is cheap, and then its signature. */
+  /// Verifies a record: first its timestamps, which is cheap, and then its signature.
   private Verified verify(SignedRecord record, boolean marksSeen) {
     return switch (Admission.of(
         record, store.nowMs(), store.cutoffMs(record.domain()), isPrivate())) {
@@ -120,7 +112,7 @@ public final class RecordVerifier implements Replica {
     };
   }
 
-  /** Stores the valid records and returns their outcomes, in order. */
+  /// Stores the valid records and returns their outcomes, in order.
   public Future<List<Outcome>> store(List<Verified> records) {
     return submitValid(records, store::submit);
   }
@@ -148,26 +140,20 @@ public final class RecordVerifier implements Replica {
     }
   }
 
-  /**
-   * Returns the totals of all replication protocols, since each stores its records through here.
-   */
+  /// Returns the totals of all replication protocols, since each stores its records through here.
   public NetworkState.Received received() {
     return new NetworkState.Received(newRecords.sum(), duplicates.sum());
   }
 
-  /**
-   * Stores the valid records of a peer, and counts the new ones for it.
-   *
-   * @param bytes the encoded size of all these records
-   */
+  /// Stores the valid records of a peer, and counts the new ones for it.
+  ///
+  /// @param bytes the encoded size of all these records
   public Future<List<Outcome>> store(List<Verified> records, String peer, long bytes) {
     return store(records, peer, bytes, store::submit);
   }
 
-  /**
-   * Stores a peer's valid records with a custom submit function, and accounts the new ones to that
-   * peer.
-   */
+  /// Stores a peer's valid records with a custom submit function, and accounts the new ones to that
+  /// peer.
   public Future<List<Outcome>> store(
       List<Verified> records,
       String peer,
@@ -189,10 +175,8 @@ public final class RecordVerifier implements Replica {
     });
   }
 
-  /**
-   * Accounts new records to a peer. Each is charged its content plus an equal share of the encoding
-   * overhead.
-   */
+  /// Accounts new records to a peer. Each is charged its content plus an equal share of the
+  /// encoding overhead.
   private long countNew(List<Verified> records, List<Outcome> outcomes, String peer, long bytes) {
     long rest = bytes;
     for (Verified one : records) {
@@ -235,7 +219,7 @@ public final class RecordVerifier implements Replica {
     return peerBytes;
   }
 
-  /** Verifies records in parallel on the worker pool, and stores the valid ones. */
+  /// Verifies records in parallel on the worker pool, and stores the valid ones.
   private Future<Stored> verifyAndStore(
       Domain domain,
       List<byte[]> records,
@@ -308,7 +292,7 @@ public final class RecordVerifier implements Replica {
     return workers;
   }
 
-  /** How many signatures were verified since the start. */
+  /// How many signatures were verified since the start.
   public long signatureChecks() {
     return signatures.checks();
   }

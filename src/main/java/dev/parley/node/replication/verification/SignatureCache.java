@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
-/** A cache of recent valid signatures. Thread-safe. */
+/// A cache of recent valid signatures. Thread-safe.
 final class SignatureCache {
 
   private static final int CAPACITY = 65_536;
@@ -20,12 +20,10 @@ final class SignatureCache {
   private static final int KEY_BYTES =
       2 + Hash.LENGTH + Address.LENGTH + Long.BYTES + NodeId.LENGTH + Signature.LENGTH;
 
-  /** The result of a signature check. */
+  /// The result of a signature check.
   enum Result {
     VALID,
-    /**
-     * The signature is valid and was seen before, possibly on a copy with another HLC timestamp.
-     */
+    /// The signature is valid and was seen before, possibly on a copy with another HLC timestamp.
     CACHED,
     INVALID
   }
@@ -35,18 +33,17 @@ final class SignatureCache {
   private final DigestCache valid = new DigestCache(CAPACITY);
   private final DigestCache seen = new DigestCache(CAPACITY);
 
-  /** Striped by the first byte of a digest. */
+  /// Striped by the first byte of a digest.
   private final Object[] locks = Stream.generate(Object::new).limit(1 << Byte.SIZE).toArray();
 
   SignatureCache(Signatures signatures) {
     this.signatures = signatures;
   }
 
-  /**
-   * Verifies a record's signature, using the cache.
-   *
-   * @param marksSeen false to cache the result but still report the record as new at the next check
-   */
+  /// Verifies a record's signature, using the cache.
+  ///
+  /// @param marksSeen false to cache the result but still report the record as new at the next
+  ///   check
   Result check(SignedRecord record, boolean marksSeen) {
     byte[] digest = digestOf(record);
     // A second thread with the same record waits for the first. Invalid ones are not cached.
@@ -60,7 +57,7 @@ final class SignatureCache {
     return wasSeen ? Result.CACHED : Result.VALID;
   }
 
-  /** Hashes the signature and all that it covers, which the HLC timestamp is not part of. */
+  /// Hashes the signature and all that it covers, which the HLC timestamp is not part of.
   private static byte[] digestOf(SignedRecord record) {
     Signed signed = record.signed();
     return DigestCache.digest(
@@ -79,7 +76,7 @@ final class SignatureCache {
     return signatures.verify(record);
   }
 
-  /** How many signatures were verified. */
+  /// How many signatures were verified.
   long checks() {
     return checks.sum();
   }

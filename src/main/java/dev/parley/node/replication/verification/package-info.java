@@ -1,7 +1,5 @@
-/**
- * Authenticates the records that arrive by gossip or sync: verifies their signatures on a worker
- * pool, and submits the valid ones to the store.
- */
+/// Authenticates the records that arrive by gossip or sync: verifies their signatures on a worker
+/// pool, and submits the valid ones to the store.
 @NullMarked
 package dev.parley.node.replication.verification;
 

@@ -5,7 +5,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** An iterator that throws at corrupt data. RocksDB's own iterator just ends there. */
+/// An iterator that throws at corrupt data. RocksDB's own iterator just ends there.
 final class CheckedIterator extends RocksIterator {
 
   private final RocksIterator rows;

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
 
-/** How long records waited for their commit, in the last one to two minutes. Thread-safe. */
+/// How long records waited for their commit, in the last one to two minutes. Thread-safe.
 final class CommitTimes {
 
   private static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -26,7 +26,7 @@ final class CommitTimes {
     recent.recordValue(Math.min(MAX_MICROS, TimeUnit.NANOSECONDS.toMicros(nanos)));
   }
 
-  /** A percentile in microseconds, 0 if there was no commit. */
+  /// A percentile in microseconds, 0 if there was no commit.
   synchronized long percentile(double percentile) {
     rotate();
     Histogram both = previous.copy();

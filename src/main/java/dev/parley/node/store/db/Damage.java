@@ -20,10 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The known damage of a database: missing records and corrupt tables. It is stored in a file next
- * to the tables, so that it survives restarts. Thread-safe.
- */
+/// The known damage of a database: missing records and corrupt tables. It is stored in a file next
+/// to the tables, so that it survives restarts. Thread-safe.
 public final class Damage {
 
   private static final Logger LOG = LoggerFactory.getLogger(Damage.class);
@@ -35,10 +33,10 @@ public final class Damage {
 
   private final Path directory;
 
-  /** Maps each corrupt SST file to its column family. */
+  /// Maps each corrupt SST file to its column family.
   private final Map<String, String> tables = new LinkedHashMap<>();
 
-  /** The number of missing acknowledged records: 0 if unknown, null if none is missing. */
+  /// The number of missing acknowledged records: 0 if unknown, null if none is missing.
   private @Nullable Long missing;
 
   private final boolean readOnly;
@@ -50,7 +48,7 @@ public final class Damage {
     this.readOnly = readOnly;
   }
 
-  /** Loads the damage that was known when the database was last used. */
+  /// Loads the damage that was known when the database was last used.
   static Damage load(Path directory, boolean readOnly) {
     Damage damage = new Damage(directory, readOnly);
     try {
@@ -72,31 +70,29 @@ public final class Damage {
     sound = missing == null && tables.isEmpty();
   }
 
-  /** Records that acknowledged records are missing. */
+  /// Records that acknowledged records are missing.
   public synchronized void setMissing(long records) {
     missing = records + (missing == null ? 0 : missing);
     save();
   }
 
-  /** Whether no acknowledged record is missing. */
+  /// Whether no acknowledged record is missing.
   public synchronized boolean isComplete() {
     return missing == null;
   }
 
-  /** Whether no damage is known. It takes no lock, so an event loop may ask. */
+  /// Whether no damage is known. It takes no lock, so an event loop may ask.
   public boolean isSound() {
     return sound;
   }
 
-  /**
-   * Clears the data-loss warning, after a sync with a peer or when the operator accepts the loss.
-   */
+  /// Clears the data-loss warning, after a sync with a peer or when the operator accepts the loss.
   public synchronized void setComplete() {
     missing = null;
     save();
   }
 
-  /** Records a corrupt table; true if it was unknown. */
+  /// Records a corrupt table; true if it was unknown.
   synchronized boolean addTable(String column, String name) {
     boolean news = tables.putIfAbsent(name, column) == null;
     if (news) {
@@ -105,26 +101,26 @@ public final class Damage {
     return news;
   }
 
-  /** Forgets corrupt SST files that are no longer in use. */
+  /// Forgets corrupt SST files that are no longer in use.
   synchronized void retainTables(Collection<String> used) {
     if (tables.keySet().retainAll(used)) {
       save();
     }
   }
 
-  /** Records the progress of a check of all tables. */
+  /// Records the progress of a check of all tables.
   public synchronized void checking(boolean running, long startedMs, int all, int read) {
     check = new TableCheck(running, startedMs, all, read, List.of());
   }
 
-  /** The last check of all tables, with all damage that is known. */
+  /// The last check of all tables, with all damage that is known.
   public synchronized TableCheck check() {
     List<String> damaged = tables.keySet().stream().limit(MAX_SHOWN).toList();
     return new TableCheck(
         check.running(), check.startedMs(), check.tables(), check.read(), damaged);
   }
 
-  /** Column families that have corrupt tables. */
+  /// Column families that have corrupt tables.
   public synchronized Set<String> columns() {
     return Set.copyOf(tables.values());
   }

@@ -35,7 +35,7 @@ import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An open RocksDB database. Any thread may read; only the writer's thread writes. */
+/// An open RocksDB database. Any thread may read; only the writer's thread writes.
 public final class Database implements AutoCloseable {
 
   static final byte[] FORMAT_KEY = "format".getBytes(StandardCharsets.US_ASCII);
@@ -46,12 +46,12 @@ public final class Database implements AutoCloseable {
 
   private final DatabaseSettings settings;
 
-  /** How long a write may wait for memory, longer than flushing the write buffers takes. */
+  /// How long a write may wait for memory, longer than flushing the write buffers takes.
   private static final long RETRY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** A write that is repeated while RocksDB's write buffers are full. */
+  /// A write that is repeated while RocksDB's write buffers are full.
   private interface Write {
     void run() throws RocksDBException;
   }
@@ -70,17 +70,15 @@ public final class Database implements AutoCloseable {
   private final ReadOptions once;
   private final WriteOptions write;
 
-  /** A read-only database has no high-water mark. */
+  /// A read-only database has no high-water mark.
   private @Nullable HighWaterMark mark;
 
   private boolean lacksWrites;
   private int epoch;
   private int lineage;
 
-  /**
-   * @param recovery the logs of the last process; null to read only
-   * @param adjust changes RocksDB's options before the database is opened
-   */
+  /// @param recovery the logs of the last process; null to read only
+  /// @param adjust changes RocksDB's options before the database is opened
   private Database(
       StoreOptions options,
       DatabaseLayout layout,
@@ -114,15 +112,13 @@ public final class Database implements AutoCloseable {
     tableDamage = new TableDamage(this);
   }
 
-  /**
-   * Opens or creates a database, and upgrades one of an older format. A damaged one is rejected,
-   * before RocksDB deletes files.
-   */
+  /// Opens or creates a database, and upgrades one of an older format. A damaged one is rejected,
+  /// before RocksDB deletes files.
   public static Database open(StoreOptions options, DatabaseLayout layout) {
     return open(options, layout, UNCHANGED);
   }
 
-  /** Opens or creates a database with adjusted RocksDB options, such as statistics for a test. */
+  /// Opens or creates a database with adjusted RocksDB options, such as statistics for a test.
   public static Database open(
       StoreOptions options, DatabaseLayout layout, Consumer<DBOptions> adjust) {
     RocksLibrary.load(options.directory());
@@ -156,7 +152,7 @@ public final class Database implements AutoCloseable {
     return database;
   }
 
-  /** Explains why a second node of the same JVM cannot open a directory. */
+  /// Explains why a second node of the same JVM cannot open a directory.
   public static String inUseInThisJvm(Path directory) {
     return "the data directory "
         + directory
@@ -164,7 +160,7 @@ public final class Database implements AutoCloseable {
         + " verticles, or deploy ParleyVerticle, which runs one node for any number of instances";
   }
 
-  /** Detects and records lost writes, then replaces the high-water mark that reveals them. */
+  /// Detects and records lost writes, then replaces the high-water mark that reveals them.
   private void opened() {
     damage.retainTables(tables().keySet());
     lacksWrites = newest() < requireNonNull(recovery).acknowledged().sequence();
@@ -176,19 +172,17 @@ public final class Database implements AutoCloseable {
     mark = HighWaterMark.open(directory, new Mark(newest(), 0));
   }
 
-  /** Stores the number of records. */
+  /// Stores the number of records.
   public void setRecordCount(long records) {
     writableMark().written(new Mark(newest(), records));
   }
 
-  /** Opens a snapshot of an existing database for reading, also while the node is running. */
+  /// Opens a snapshot of an existing database for reading, also while the node is running.
   public static Database openReadOnly(StoreOptions options, DatabaseLayout layout) {
     return openReadOnly(options, layout, false);
   }
 
-  /**
-   * @param holdsTables whether all tables stay open, so that they are readable after a deletion
-   */
+  /// @param holdsTables whether all tables stay open, so that they are readable after a deletion
   static Database openReadOnly(StoreOptions options, DatabaseLayout layout, boolean holdsTables) {
     RocksLibrary.load(options.directory());
     if (!DatabaseFiles.exist(options.directory())) {
@@ -261,27 +255,27 @@ public final class Database implements AutoCloseable {
     return damage;
   }
 
-  /** Returns the recovery state of the previous run's write-ahead logs. */
+  /// Returns the recovery state of the previous run's write-ahead logs.
   public LogRecovery recovery() {
     return requireNonNull(recovery);
   }
 
-  /** Whether acknowledged writes of the last process are missing. */
+  /// Whether acknowledged writes of the last process are missing.
   public boolean lacksWrites() {
     return lacksWrites;
   }
 
-  /** A number that changes after a restore, a repair, and any other way to lose writes. */
+  /// A number that changes after a restore, a repair, and any other way to lose writes.
   public int epoch() {
     return epoch;
   }
 
-  /** A number that identifies this database until it is restored or is known to lack writes. */
+  /// A number that identifies this database until it is restored or is known to lack writes.
   public int lineage() {
     return lineage;
   }
 
-  /** The column family with this number; null for RocksDB's default one. */
+  /// The column family with this number; null for RocksDB's default one.
   public @Nullable Family family(int number) {
     for (Family family : layout.families()) {
       if (handle(family).getID() == number) {
@@ -291,12 +285,12 @@ public final class Database implements AutoCloseable {
     return null;
   }
 
-  /** The sequence number of the newest write. */
+  /// The sequence number of the newest write.
   public long newest() {
     return rocks.getLatestSequenceNumber();
   }
 
-  /** Maps each live SST file to its column family. */
+  /// Maps each live SST file to its column family.
   public Map<String, String> tables() {
     Map<String, String> tables = new TreeMap<>();
     for (LiveFileMetaData table : rocks.getLiveFilesMetaData()) {
@@ -314,7 +308,7 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Checks whether a failure is caused by a corrupt table. */
+  /// Checks whether a failure is caused by a corrupt table.
   public void damaged(RocksDBException e) {
     tableDamage.check(e);
   }
@@ -325,7 +319,7 @@ public final class Database implements AutoCloseable {
     return new StoreException("cannot read the database: " + advice + e.getMessage(), e);
   }
 
-  /** The values of several keys, null for missing ones. */
+  /// The values of several keys, null for missing ones.
   public List<byte @Nullable []> getAll(Family family, List<byte[]> keys) {
     List<byte[]> values = new ArrayList<>(getReadable(family, keys));
     for (int i = 0; i < values.size(); i++) {
@@ -338,7 +332,7 @@ public final class Database implements AutoCloseable {
     return values;
   }
 
-  /** Reads the values of several keys, with null for both missing and unreadable ones. */
+  /// Reads the values of several keys, with null for both missing and unreadable ones.
   public List<byte @Nullable []> getReadable(Family family, List<byte[]> keys) {
     if (keys.isEmpty()) {
       return List.of();
@@ -350,16 +344,13 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** An iterator within a key prefix, which uses the bloom filters. The caller closes it. */
+  /// An iterator within a key prefix, which uses the bloom filters. The caller closes it.
   public RocksIterator within(Family family) {
     return checked(rocks.newIterator(handle(family), prefixed));
   }
 
-  /**
-   * Returns at most {@code limit} keys from {@code from} up to, but not including, {@code end}.
-   * Both have the same key prefix. Unlike a plain iterator, it does not skip over the tombstones
-   * after {@code end}.
-   */
+  /// Returns at most `limit` keys from `from` up to, but not including, `end`. Both have the same
+  /// key prefix. Unlike a plain iterator, it does not skip over the tombstones after `end`.
   public List<byte[]> keysBetween(Family family, byte[] from, byte[] end, int limit) {
     List<byte[]> keys = new ArrayList<>();
     try (Slice bound = new Slice(end);
@@ -372,12 +363,12 @@ public final class Database implements AutoCloseable {
     return keys;
   }
 
-  /** An iterator over a column in key order. The caller closes it. */
+  /// An iterator over a column in key order. The caller closes it.
   public RocksIterator scan(Family family) {
     return checked(rocks.newIterator(handle(family), ordered));
   }
 
-  /** Returns an iterator for a full scan, which does not fill the block cache. */
+  /// Returns an iterator for a full scan, which does not fill the block cache.
   public RocksIterator scanOnce(Family family) {
     return checked(rocks.newIterator(handle(family), once));
   }
@@ -386,17 +377,15 @@ public final class Database implements AutoCloseable {
     return new CheckedIterator(rocks, rows, this::unreadable);
   }
 
-  /** An iterator over a column including the rows of a batch. */
+  /// An iterator over a column including the rows of a batch.
   public RocksIterator scan(WriteBatchWithIndex batch, Family family) {
     RocksIterator written = rocks.newIterator(handle(family), ordered);
     return checked(batch.newIteratorWithBase(handle(family), written));
   }
 
-  /**
-   * Writes a batch atomically.
-   *
-   * @param records the number of records after the write, 0 if not counted
-   */
+  /// Writes a batch atomically.
+  ///
+  /// @param records the number of records after the write, 0 if not counted
   public void write(WriteBatch batch, long records) throws RocksDBException {
     try {
       withRetries(() -> rocks.write(write, batch));
@@ -407,10 +396,8 @@ public final class Database implements AutoCloseable {
     writableMark().written(new Mark(newest(), records));
   }
 
-  /**
-   * Waits for room in the write buffers, but not forever. RocksDB itself would block indefinitely
-   * when the disk is full, and clients would never get a response.
-   */
+  /// Waits for room in the write buffers, but not forever. RocksDB itself would block indefinitely
+  /// when the disk is full, and clients would never get a response.
   private static void withRetries(Write attempt) throws RocksDBException {
     long start = System.nanoTime();
     while (true) {
@@ -430,7 +417,7 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Writes a batch without updating the record count. */
+  /// Writes a batch without updating the record count.
   public void write(WriteBatchWithIndex batch) throws RocksDBException {
     try {
       withRetries(() -> rocks.write(write, batch));
@@ -441,7 +428,7 @@ public final class Database implements AutoCloseable {
     writableMark().written(new Mark(newest(), 0));
   }
 
-  /** The value of a key, including the rows of a batch. */
+  /// The value of a key, including the rows of a batch.
   public byte @Nullable [] get(WriteBatchWithIndex batch, Family family, byte[] key)
       throws RocksDBException {
     return batch.getFromBatchAndDB(rocks, handle(family), point, key);
@@ -459,15 +446,13 @@ public final class Database implements AutoCloseable {
     withRetries(() -> rocks.put(write, name, value));
   }
 
-  /** Deletes the keys from {@code begin} (inclusive) to {@code end} (exclusive). */
+  /// Deletes the keys from `begin` (inclusive) to `end` (exclusive).
   public void deleteRange(Family family, byte[] begin, byte[] end) throws RocksDBException {
     withRetries(() -> rocks.deleteRange(handle(family), write, begin, end));
   }
 
-  /**
-   * Replaces a column family with an empty one, which also deletes its corrupt tables. No other
-   * thread may use the database meanwhile.
-   */
+  /// Replaces a column family with an empty one, which also deletes its corrupt tables. No other
+  /// thread may use the database meanwhile.
   public void recreate(Family family) throws RocksDBException {
     int index = family.ordinal() + 1;
     ColumnFamilyDescriptor descriptor = settings.columns(layout, Set.of()).get(index);
@@ -477,7 +462,7 @@ public final class Database implements AutoCloseable {
     damage.retainTables(tables().keySet());
   }
 
-  /** Writes and syncs an empty change; throws if the disk doesn't accept writes. */
+  /// Writes and syncs an empty change; throws if the disk doesn't accept writes.
   void probe() throws RocksDBException {
     writeFormat();
     syncLog();
@@ -489,14 +474,14 @@ public final class Database implements AutoCloseable {
     writableMark().synced(newest);
   }
 
-  /** Flushes the write buffers to tables. */
+  /// Flushes the write buffers to tables.
   public void flush() throws RocksDBException {
     try (FlushOptions flush = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
       rocks.flush(flush, handles);
     }
   }
 
-  /** Compacts all tables, which frees the space of deleted rows. */
+  /// Compacts all tables, which frees the space of deleted rows.
   public void compact() {
     try {
       flush();
@@ -513,12 +498,12 @@ public final class Database implements AutoCloseable {
     return rocks;
   }
 
-  /** A RocksDB property, summed over the column families. */
+  /// A RocksDB property, summed over the column families.
   public long property(String name) {
     return handles.stream().mapToLong(handle -> property(handle, name)).sum();
   }
 
-  /** A RocksDB property of a column family. */
+  /// A RocksDB property of a column family.
   public long property(Family family, String name) {
     return property(handle(family), name);
   }
@@ -531,7 +516,7 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** The size of tables and logs. */
+  /// The size of tables and logs.
   public long diskBytes() {
     return property("rocksdb.live-sst-files-size") + property("rocksdb.cur-size-all-mem-tables");
   }
@@ -540,7 +525,7 @@ public final class Database implements AutoCloseable {
     return settings.cache().getUsage();
   }
 
-  /** Flushes and closes the database, so that the next start needs no WAL replay. */
+  /// Flushes and closes the database, so that the next start needs no WAL replay.
   @Override
   public void close() {
     if (mark != null) {
@@ -555,7 +540,7 @@ public final class Database implements AutoCloseable {
     kill();
   }
 
-  /** Closes the database without flushing, to simulate a crash. */
+  /// Closes the database without flushing, to simulate a crash.
   public void kill() {
     if (mark != null) {
       mark.close();

@@ -19,11 +19,9 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/**
- * Decides whether a database may be opened, and explains why not. It changes nothing, whereas
- * RocksDB would create missing column families and delete tables that a damaged manifest doesn't
- * name.
- */
+/// Decides whether a database may be opened, and explains why not. It changes nothing, whereas
+/// RocksDB would create missing column families and delete tables that a damaged manifest doesn't
+/// name.
 final class DatabaseCheck {
 
   private static final Pattern TABLE = Pattern.compile("\\d+\\.sst");
@@ -38,7 +36,7 @@ final class DatabaseCheck {
     this.directory = options.directory();
   }
 
-  /** Rejects a database of another program, since opening would add column families to it. */
+  /// Rejects a database of another program, since opening would add column families to it.
   void refuseForeign() {
     if (!Files.exists(directory.resolve("CURRENT"))) {
       return;
@@ -59,12 +57,10 @@ final class DatabaseCheck {
     }
   }
 
-  /**
-   * Rejects a database with a missing table, or with a truncated manifest, which names too few
-   * tables.
-   *
-   * @param acknowledged the sequence number of the newest write that must exist
-   */
+  /// Rejects a database with a missing table, or with a truncated manifest, which names too few
+  /// tables.
+  ///
+  /// @param acknowledged the sequence number of the newest write that must exist
   void requireAllTables(long acknowledged) {
     try (Database database = Database.openReadOnly(options, layout)) {
       Set<String> used = database.tables().keySet();
@@ -93,7 +89,7 @@ final class DatabaseCheck {
     return Arrays.equals(format, layout.formatBytes());
   }
 
-  /** Reads the database's format version; null if it is absent or unreadable. */
+  /// Reads the database's format version; null if it is absent or unreadable.
   byte @Nullable [] storedFormat() {
     try (Options plain = new Options();
         RocksDB rocks = RocksDB.openReadOnly(plain, directory.toString())) {
@@ -103,7 +99,7 @@ final class DatabaseCheck {
     }
   }
 
-  /** The layout of a database of an older format, as far as its manifest tells it. */
+  /// The layout of a database of an older format, as far as its manifest tells it.
   DatabaseLayout storedLayout(int format) {
     record Stored(String name, int ordinal, int prefixLength) implements Family {}
     List<Stored> families = new ArrayList<>();
@@ -148,7 +144,7 @@ final class DatabaseCheck {
     return DatabaseFiles.refusal(directory, defect);
   }
 
-  /** Turns a failure to open the database into an explanation. */
+  /// Turns a failure to open the database into an explanation.
   StoreException explain(RocksDBException e) {
     String message = String.valueOf(e.getMessage());
     if (message.contains("lock hold by")) {

@@ -20,7 +20,7 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** Verifies a copy of {@link PinnedFiles}. It works for a database of any format. */
+/// Verifies a copy of [PinnedFiles]. It works for a database of any format.
 public final class DatabaseCopy {
 
   private static final int OPEN_FILES = 32;
@@ -34,11 +34,9 @@ public final class DatabaseCopy {
     RocksLibrary.load(copy);
   }
 
-  /**
-   * Truncates a torn write at the end of a write-ahead log. Other files are ignored.
-   *
-   * @return whether the file has changed
-   */
+  /// Truncates a torn write at the end of a write-ahead log. Other files are ignored.
+  ///
+  /// @return whether the file has changed
   public boolean trim(String name) throws IOException {
     if (!DatabaseFiles.LOG.matcher(name).matches()) {
       return false;
@@ -55,11 +53,9 @@ public final class DatabaseCopy {
     return true;
   }
 
-  /**
-   * Opens the copy without changing it, and returns the names of the tables that it uses.
-   *
-   * @param acknowledged the sequence number of the newest write that it must have
-   */
+  /// Opens the copy without changing it, and returns the names of the tables that it uses.
+  ///
+  /// @param acknowledged the sequence number of the newest write that it must have
   public Set<String> open(long acknowledged) {
     List<ColumnFamilyHandle> handles = new ArrayList<>();
     try (Options plain = new Options();
@@ -106,7 +102,7 @@ public final class DatabaseCopy {
     return names;
   }
 
-  /** Reads a copied table back from the disk, and verifies the checksums of all its blocks. */
+  /// Reads a copied table back from the disk, and verifies the checksums of all its blocks.
   public void verifyTable(String name) {
     try {
       TableFile.verify(copy.resolve(name));

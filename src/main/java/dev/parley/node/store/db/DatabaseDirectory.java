@@ -9,14 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The directory of a database, as a command sees it while a node may be running. */
+/// The directory of a database, as a command sees it while a node may be running.
 public final class DatabaseDirectory {
 
   private static final int SNAPSHOT_ATTEMPTS = 20;
 
   private DatabaseDirectory() {}
 
-  /** Throws unless there is a database, or remains of one. */
+  /// Throws unless there is a database, or remains of one.
   public static void requireDatabase(Path directory) {
     Path data = requireNonNull(directory.toAbsolutePath().getParent());
     if (Files.isDirectory(data) && !Files.isExecutable(data)) {
@@ -27,7 +27,7 @@ public final class DatabaseDirectory {
     }
   }
 
-  /** Whether any process has the database open for writing. */
+  /// Whether any process has the database open for writing.
   public static boolean isInUse(Path directory) {
     try {
       return HighWaterMark.isOpenHere(directory) || DatabaseLock.isHeldElsewhere(directory);
@@ -36,16 +36,14 @@ public final class DatabaseDirectory {
     }
   }
 
-  /** Returns the total size of the database's files. */
+  /// Returns the total size of the database's files.
   public static long bytes(Path directory) {
     File[] files = directory.toFile().listFiles();
     return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
   }
 
-  /**
-   * Opens a read-only snapshot, which stays readable whatever a running node writes or deletes. It
-   * creates no file.
-   */
+  /// Opens a read-only snapshot, which stays readable whatever a running node writes or deletes. It
+  /// creates no file.
   public static Database openSnapshot(StoreOptions options, DatabaseLayout layout) {
     Path directory = options.directory();
     requireDatabase(directory);

@@ -13,10 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks the files of a database before RocksDB opens it. If the file CURRENT is missing, RocksDB
- * would create an empty database and delete all tables.
- */
+/// Checks the files of a database before RocksDB opens it. If the file CURRENT is missing, RocksDB
+/// would create an empty database and delete all tables.
 final class DatabaseFiles {
 
   static final Pattern TABLE = Pattern.compile("\\d+\\.sst");
@@ -26,19 +24,19 @@ final class DatabaseFiles {
   private static final Pattern MANIFEST = Pattern.compile("MANIFEST-\\d+");
   private static final Pattern OPTIONS = Pattern.compile("OPTIONS-\\d+");
 
-  /** RocksDB's initial manifest. It exists alone if a process died while creating the database. */
+  /// RocksDB's initial manifest. It exists alone if a process died while creating the database.
   private static final String FIRST_MANIFEST = "MANIFEST-000001";
 
   private static final int CURRENT_BYTES = 64;
 
   private DatabaseFiles() {}
 
-  /** Whether there is a database, or remains of one. */
+  /// Whether there is a database, or remains of one.
   static boolean exist(Path directory) {
     return Files.exists(directory.resolve(CURRENT)) || hasRemains(directory);
   }
 
-  /** Rejects files of another user, which remain after a command was run as root. */
+  /// Rejects files of another user, which remain after a command was run as root.
   static void requireAccess(Path directory) {
     for (String name : names(directory)) {
       Path file = directory.resolve(name);
@@ -61,7 +59,7 @@ final class DatabaseFiles {
     }
   }
 
-  /** Rejects a directory whose tables RocksDB would not find. */
+  /// Rejects a directory whose tables RocksDB would not find.
   static void requireWhole(Path directory) {
     if (Files.exists(Replacement.byRepair(directory).finished())) {
       throw new StoreException(
@@ -77,7 +75,7 @@ final class DatabaseFiles {
     }
   }
 
-  /** The error for a corrupt database, with advice. */
+  /// The error for a corrupt database, with advice.
   static StoreException refusal(Path directory, String defect) {
     return new StoreException(
         String.format(
@@ -89,7 +87,7 @@ final class DatabaseFiles {
         defect);
   }
 
-  /** The reason why RocksDB would not find its tables. */
+  /// The reason why RocksDB would not find its tables.
   static @Nullable String defect(Path directory) {
     Path current = directory.resolve(CURRENT);
     if (!Files.exists(current, LinkOption.NOFOLLOW_LINKS)) {
@@ -118,7 +116,7 @@ final class DatabaseFiles {
     return !names.isEmpty() && !names.equals(List.of(FIRST_MANIFEST));
   }
 
-  /** The files whose names match, oldest first. */
+  /// The files whose names match, oldest first.
   static List<Path> of(Path directory, Pattern form) {
     return names(directory).stream()
         .filter(name -> form.matcher(name).matches())

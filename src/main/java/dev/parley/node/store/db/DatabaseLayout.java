@@ -6,12 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The layout of one kind of database.
- *
- * @param format the version of keys and values
- * @param migrations one for each older format that can be upgraded, oldest first
- */
+/// The layout of one kind of database.
+///
+/// @param format the version of keys and values
+/// @param migrations one for each older format that can be upgraded, oldest first
 public record DatabaseLayout(
     int format, List<? extends Family> families, List<Migration> migrations) {
 
@@ -23,21 +21,21 @@ public record DatabaseLayout(
     }
   }
 
-  /** Creates a layout without migrations. */
+  /// Creates a layout without migrations.
   public DatabaseLayout(int format, List<? extends Family> families) {
     this(format, families, List.of());
   }
 
-  /** A column family. Each database has an enum of them. */
+  /// A column family. Each database has an enum of them.
   public interface Family {
     String name();
 
     int ordinal();
 
-    /** The length of the key prefix for the bloom filter; 0 for none. */
+    /// The length of the key prefix for the bloom filter; 0 for none.
     int prefixLength();
 
-    /** Whether this column family is rebuilt at startup if it is corrupt. */
+    /// Whether this column family is rebuilt at startup if it is corrupt.
     default boolean isRebuiltAtStart() {
       return false;
     }
@@ -51,12 +49,12 @@ public record DatabaseLayout(
     }
   }
 
-  /** The format as the database stores it. */
+  /// The format as the database stores it.
   byte[] formatBytes() {
     return ByteBuffer.allocate(Integer.BYTES).putInt(format).array();
   }
 
-  /** The migrations that a stored format needs; none if it is the newest, or cannot be upgraded. */
+  /// The migrations that a stored format needs; none if it is the newest, or cannot be upgraded.
   List<Migration> migrationsFrom(byte @Nullable [] stored) {
     boolean isNumber = stored != null && stored.length == Integer.BYTES;
     return migrations.stream()

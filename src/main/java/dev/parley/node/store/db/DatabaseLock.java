@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/** The lock file of RocksDB, which excludes other processes from a database that is not open. */
+/// The lock file of RocksDB, which excludes other processes from a database that is not open.
 record DatabaseLock(FileChannel channel) {
 
   static final String FILE = "LOCK";
@@ -31,10 +31,8 @@ record DatabaseLock(FileChannel channel) {
     }
   }
 
-  /**
-   * Whether another process has the lock. Don't ask while this process has the database open: a
-   * process loses its lock on a file when it closes any channel to that file.
-   */
+  /// Whether another process has the lock. Don't ask while this process has the database open: a
+  /// process loses its lock on a file when it closes any channel to that file.
   static boolean isHeldElsewhere(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory.resolve(FILE))) {
       return channel.tryLock(0, Long.MAX_VALUE, true) == null;

@@ -17,44 +17,36 @@ import org.rocksdb.LRUCache;
 import org.rocksdb.RocksDB;
 import org.rocksdb.WriteBufferManager;
 
-/** The RocksDB options of a database. Closing it frees their native memory. */
+/// The RocksDB options of a database. Closing it frees their native memory.
 final class DatabaseSettings implements AutoCloseable {
 
-  /**
-   * The limit for one column family. A memtable allocates its bloom filter at once, in proportion
-   * to this size, and the filters count towards the write buffer.
-   */
+  /// The limit for one column family. A memtable allocates its bloom filter at once, in proportion
+  /// to this size, and the filters count towards the write buffer.
   private static final long LARGEST_MEMTABLE = 16 << 20;
 
-  /**
-   * The SST block size: half of a compressed page of messages. Larger blocks would fill the cache
-   * with unused rows.
-   */
+  /// The SST block size: half of a compressed page of messages. Larger blocks would fill the cache
+  /// with unused rows.
   private static final int BLOCK_BYTES = 8 << 10;
 
   private static final int BLOOM_BITS = 10;
 
-  /** The memtable's bloom filter ratio, which gives 10 bits to each 64-byte row. */
+  /// The memtable's bloom filter ratio, which gives 10 bits to each 64-byte row.
   private static final double MEMTABLE_BLOOM_RATIO = 0.02;
 
-  /**
-   * The block cache's high-priority share, in which data blocks cannot evict indexes and filters.
-   */
+  /// The block cache's high-priority share, in which data blocks cannot evict indexes and filters.
   private static final double INDEX_CACHE_RATIO = 0.5;
 
-  /** Lets RocksDB choose the number of the cache's shards. */
+  /// Lets RocksDB choose the number of the cache's shards.
   private static final int DEFAULT_SHARDS = -1;
 
-  /**
-   * The size limit of the manifest, which is replayed at startup and by default grows to a
-   * gigabyte.
-   */
+  /// The size limit of the manifest, which is replayed at startup and by default grows to a
+  /// gigabyte.
   private static final long MANIFEST_BYTES = 1 << 20;
 
-  /** Limits the time and the temporary disk space of one compaction. */
+  /// Limits the time and the temporary disk space of one compaction.
   private static final long COMPACTION_BYTES = 256 << 20;
 
-  /** A number of level-0 tables that is never reached, so writes never wait for compaction. */
+  /// A number of level-0 tables that is never reached, so writes never wait for compaction.
   private static final int NEVER = 1 << 30;
 
   private final List<AbstractImmutableNativeReference> resources = new ArrayList<>();
@@ -70,7 +62,7 @@ final class DatabaseSettings implements AutoCloseable {
     return cache;
   }
 
-  /** Closes a resource together with the database. */
+  /// Closes a resource together with the database.
   <T extends AbstractImmutableNativeReference> T own(T resource) {
     resources.add(resource);
     return resource;
@@ -100,11 +92,9 @@ final class DatabaseSettings implements AutoCloseable {
             .setStatsDumpPeriodSec(0));
   }
 
-  /**
-   * The column families.
-   *
-   * @param uncompacted column families with corrupt tables: compacting one would stop all writes
-   */
+  /// The column families.
+  ///
+  /// @param uncompacted column families with corrupt tables: compacting one would stop all writes
   List<ColumnFamilyDescriptor> columns(DatabaseLayout layout, Set<String> uncompacted) {
     List<ColumnFamilyDescriptor> columns = new ArrayList<>();
     columns.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, column(0)));

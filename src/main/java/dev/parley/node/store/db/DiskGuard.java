@@ -17,20 +17,18 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Monitors disk health to decide whether writes are allowed, and schedules the fsyncs of the WAL.
- * Confined to the writer's thread.
- */
+/// Monitors disk health to decide whether writes are allowed, and schedules the fsyncs of the WAL.
+/// Confined to the writer's thread.
 public final class DiskGuard {
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskGuard.class);
 
-  /** The interval of disk checks while the store is writing or unwritable. */
+  /// The interval of disk checks while the store is writing or unwritable.
   private static final long CHECK_MS = 1_000;
 
   private static final long IDLE_CHECK_MS = 5_000;
 
-  /** The pause after a failed write, in which RocksDB may recover. */
+  /// The pause after a failed write, in which RocksDB may recover.
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final StoreOptions options;
@@ -52,10 +50,8 @@ public final class DiskGuard {
     this.lock = identityOfLock();
   }
 
-  /**
-   * Returns the lock file's identity (inode), by which a deleted or replaced database directory is
-   * detected.
-   */
+  /// Returns the lock file's identity (inode), by which a deleted or replaced database directory is
+  /// detected.
   private @Nullable Object identityOfLock() {
     try {
       Path file = database.directory().resolve("LOCK");
@@ -65,7 +61,7 @@ public final class DiskGuard {
     }
   }
 
-  /** Starts periodic checks on the caller's context. */
+  /// Starts periodic checks on the caller's context.
   public void start(Vertx vertx) {
     checks = Alarm.of(vertx, this::checkRegularly);
     syncs = Alarm.of(vertx, () -> health.timeWrite(this::syncIfNeeded));
@@ -80,7 +76,7 @@ public final class DiskGuard {
     }
   }
 
-  /** Checks the disk before a write, unless the last check is recent. */
+  /// Checks the disk before a write, unless the last check is recent.
   void checkIfDue() {
     if (System.nanoTime() - checkedAt >= TimeUnit.MILLISECONDS.toNanos(CHECK_MS)) {
       check();
@@ -94,26 +90,24 @@ public final class DiskGuard {
     return health.isWritable() || health.hasDiskSpace() && mayUseReserve();
   }
 
-  /** Whether free disk space is down to the reserved minimum. */
+  /// Whether free disk space is down to the reserved minimum.
   public boolean isFull() {
     return !health.hasDiskSpace();
   }
 
-  /** Whether low disk space is the only obstacle to a write. */
+  /// Whether low disk space is the only obstacle to a write.
   boolean mayUseReserve() {
     return health.hasFiles() && (!health.hasFailed() || System.nanoTime() - failedAt > RETRY_NANOS);
   }
 
-  /**
-   * The free space below which large messages are rejected: a tenth of the disk, but between two
-   * and eight times the reserve. A tenth of a large disk is still plenty.
-   */
+  /// The free space below which large messages are rejected: a tenth of the disk, but between two
+  /// and eight times the reserve. A tenth of a large disk is still plenty.
   public static long lowFreeBytes(long diskBytes, long minFreeBytes) {
     long reserve = Math.min(minFreeBytes, Long.MAX_VALUE / 8);
     return Math.max(2 * reserve, Math.min(diskBytes / 10, 8 * reserve));
   }
 
-  /** Marks the write-ahead log as dirty, so that the next fsync is not skipped. */
+  /// Marks the write-ahead log as dirty, so that the next fsync is not skipped.
   public void writing() {
     unsynced = true;
     syncSoon();
@@ -125,9 +119,7 @@ public final class DiskGuard {
     }
   }
 
-  /**
-   * Syncs for a write that somebody waits for, unless the durability is {@link Durability#NEVER}.
-   */
+  /// Syncs for a write that somebody waits for, unless the durability is [Durability#NEVER].
   public void syncNow() throws RocksDBException {
     if (options.durability() != Durability.NEVER) {
       syncLog();
@@ -161,7 +153,7 @@ public final class DiskGuard {
     }
   }
 
-  /** Checks whether the disk accepts writes. */
+  /// Checks whether the disk accepts writes.
   public void check() {
     checkedAt = System.nanoTime();
     health.setFilesPresent(Objects.equals(lock, identityOfLock()), database.directory());

@@ -1,17 +1,12 @@
 package dev.parley.node.store.db;
 
-/** When writes are fsynced. A killed process loses nothing in any mode. */
+/// When writes are fsynced. A killed process loses nothing in any mode.
 public enum Durability {
-  /**
-   * Like {@link #INTERVAL}, and fsync each piece of a file and each Demos letter before its
-   * response.
-   */
+  /// Like [#INTERVAL], and fsync each piece of a file and each Demos letter before its response.
   ALWAYS,
-  /**
-   * Fsync a record before the response if its client waits for the commit, and everything else at a
-   * fixed interval. Concurrent writes share one fsync.
-   */
+  /// Fsync a record before the response if its client waits for the commit, and everything else at
+  /// a fixed interval. Concurrent writes share one fsync.
   INTERVAL,
-  /** Leave flushing to the operating system. */
+  /// Leave flushing to the operating system.
   NEVER
 }

@@ -8,16 +8,12 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A number that stays the same only while a database has certainly lost no write. It derives from:
- *
- * <ul>
- *   <li>the random content of a file, which is written anew when the node notices a loss;
- *   <li>the time at which that file came to this disk, which no copy keeps. So a restore changes
- *       the number, whatever tool made it;
- *   <li>the boot of the machine, since a power failure loses the newest writes without a trace.
- * </ul>
- */
+/// A number that stays the same only while a database has certainly lost no write. It derives from:
+///
+/// - the random content of a file, which is written anew when the node notices a loss;
+/// - the time at which that file came to this disk, which no copy keeps. So a restore changes the
+///   number, whatever tool made it;
+/// - the boot of the machine, since a power failure loses the newest writes without a trace.
 final class Epoch {
 
   private static final Logger LOG = LoggerFactory.getLogger(Epoch.class);
@@ -39,11 +35,9 @@ final class Epoch {
     }
   }
 
-  /**
-   * Derives a number from the file's content and creation time. Like the epoch, it differs between
-   * nodes, and changes with a copy and with a noticed loss. Unlike the epoch, it survives a reboot,
-   * and the change of owner with which some container platforms mount a volume.
-   */
+  /// Derives a number from the file's content and creation time. Like the epoch, it differs between
+  /// nodes, and changes with a copy and with a noticed loss. Unlike the epoch, it survives a
+  /// reboot, and the change of owner with which some container platforms mount a volume.
   static int lineageOf(Path directory) {
     Path file = directory.resolve(FILE);
     try {

@@ -12,21 +12,17 @@ import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A file with the sequence number of the newest acknowledged write. It shows whether the end of the
- * write-ahead log is missing, which RocksDB can't detect.
- *
- * <p>The file is never synced. Its content survives a crash of the process, but not of the machine;
- * after a restart of the machine only synced writes are expected. Confined to the writer's thread.
- */
+/// A file with the sequence number of the newest acknowledged write. It shows whether the end of
+/// the write-ahead log is missing, which RocksDB can't detect.
+///
+/// The file is never synced. Its content survives a crash of the process, but not of the machine;
+/// after a restart of the machine only synced writes are expected. Confined to the writer's thread.
 public final class HighWaterMark implements AutoCloseable {
 
-  /**
-   * A state of the database.
-   *
-   * @param sequence the sequence number of the newest write
-   * @param records the number of records at that time; 0 if not counted
-   */
+  /// A state of the database.
+  ///
+  /// @param sequence the sequence number of the newest write
+  /// @param records the number of records at that time; 0 if not counted
   public record Mark(long sequence, long records) {
 
     static final Mark NONE = new Mark(0, 0);
@@ -55,7 +51,7 @@ public final class HighWaterMark implements AutoCloseable {
     synced = start;
   }
 
-  /** Creates the file, or replaces it, with {@code start}. */
+  /// Creates the file, or replaces it, with `start`.
   static HighWaterMark open(Path directory, Mark start) {
     Path file = directory.resolve(FILE);
     try {
@@ -71,7 +67,7 @@ public final class HighWaterMark implements AutoCloseable {
     }
   }
 
-  /** Whether this process has the database open for writing. */
+  /// Whether this process has the database open for writing.
   static boolean isOpenHere(Path directory) throws IOException {
     if (!exists(directory)) {
       return false;
@@ -85,15 +81,13 @@ public final class HighWaterMark implements AutoCloseable {
     }
   }
 
-  /** Whether a database was opened for writing here. */
+  /// Whether a database was opened for writing here.
   static boolean exists(Path directory) {
     return Files.exists(directory.resolve(FILE));
   }
 
-  /**
-   * Reads the last acknowledged write, which the database must contain at startup; {@link
-   * Mark#NONE} if unknown.
-   */
+  /// Reads the last acknowledged write, which the database must contain at startup; [Mark#NONE] if
+  /// unknown.
   public static Mark read(Path directory) {
     return read(directory, bootOfMachine());
   }
@@ -120,7 +114,7 @@ public final class HighWaterMark implements AutoCloseable {
     save();
   }
 
-  /** Records that everything up to {@code sequence} was synced. */
+  /// Records that everything up to `sequence` was synced.
   void synced(long sequence) {
     synced = new Mark(Math.min(sequence, written.sequence()), written.records());
     save();
@@ -154,7 +148,7 @@ public final class HighWaterMark implements AutoCloseable {
     return check.getValue();
   }
 
-  /** A number that changes with each boot of the machine; 0 if the system has none. */
+  /// A number that changes with each boot of the machine; 0 if the system has none.
   static long bootOfMachine() {
     try {
       return Arrays.hashCode(Files.readAllBytes(BOOT)) | 1L << 32;

@@ -6,20 +6,16 @@ import java.nio.ByteOrder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A batch of changes in RocksDB's write-ahead log.
- *
- * @param sequence the sequence number of its first change
- * @param count the number of changes; each has its own sequence number
- */
+/// A batch of changes in RocksDB's write-ahead log.
+///
+/// @param sequence the sequence number of its first change
+/// @param count the number of changes; each has its own sequence number
 public record LogBatch(long sequence, int count, ByteBuffer changes) {
 
-  /** Receives each row that is written or deleted. */
+  /// Receives each row that is written or deleted.
   public interface Listener {
-    /**
-     * @param column the number of the column family
-     * @param value null if the row is deleted
-     */
+    /// @param column the number of the column family
+    /// @param value null if the row is deleted
     void row(int column, byte[] key, byte @Nullable [] value);
   }
 
@@ -41,7 +37,7 @@ public record LogBatch(long sequence, int count, ByteBuffer changes) {
     }
   }
 
-  /** Passes each row to the listener, without deletions of ranges. */
+  /// Passes each row to the listener, without deletions of ranges.
   public void each(Listener listener) {
     ByteBuffer in = changes.duplicate();
     try {

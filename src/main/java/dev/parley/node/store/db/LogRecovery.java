@@ -15,16 +15,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Recovers more than RocksDB from damaged write-ahead logs. RocksDB reads a log up to the first
- * damage and deletes the rest; this keeps copies of such logs, and knows which writes were
- * acknowledged.
- */
+/// Recovers more than RocksDB from damaged write-ahead logs. RocksDB reads a log up to the first
+/// damage and deletes the rest; this keeps copies of such logs, and knows which writes were
+/// acknowledged.
 public final class LogRecovery {
 
   private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 
-  /** The folder with logs that were not recovered yet; it is renamed afterwards. */
+  /// The folder with logs that were not recovered yet; it is renamed afterwards.
   private static final String UNREAD = "damaged-logs";
 
   private final Path unread;
@@ -32,7 +30,7 @@ public final class LogRecovery {
   private long next;
   private boolean gap;
 
-  /** The length of the newest log up to its first damage. */
+  /// The length of the newest log up to its first damage.
   private long soundLength;
 
   private LogRecovery(Path directory) {
@@ -40,10 +38,8 @@ public final class LogRecovery {
     acknowledged = HighWaterMark.read(directory);
   }
 
-  /**
-   * Inspects the write-ahead logs, and preserves corrupt ones. Must be called before RocksDB opens
-   * the directory.
-   */
+  /// Inspects the write-ahead logs, and preserves corrupt ones. Must be called before RocksDB opens
+  /// the directory.
   static LogRecovery prepare(Path directory) {
     LogRecovery recovery = new LogRecovery(directory);
     List<Path> logs = DatabaseFiles.of(directory, DatabaseFiles.LOG);
@@ -60,10 +56,8 @@ public final class LogRecovery {
     return recovery;
   }
 
-  /**
-   * Truncates the newest log at its first damage. RocksDB 11 ignores the rest as well, but some
-   * kinds of random data at the end, as after a power failure, make it hang.
-   */
+  /// Truncates the newest log at its first damage. RocksDB 11 ignores the rest as well, but some
+  /// kinds of random data at the end, as after a power failure, make it hang.
   private void truncateAtDamage(Path directory, Path log) throws IOException {
     boolean isSound = !Files.exists(log) || soundLength == Files.size(log);
     if (isSound || HighWaterMark.isOpenHere(directory)) {
@@ -108,7 +102,7 @@ public final class LogRecovery {
     }
   }
 
-  /** All logs of a database, oldest first. */
+  /// All logs of a database, oldest first.
   static List<Path> logs(Path directory) {
     List<Path> logs =
         new ArrayList<>(DatabaseFiles.of(directory.resolve(UNREAD), DatabaseFiles.LOG));
@@ -116,22 +110,20 @@ public final class LogRecovery {
     return logs;
   }
 
-  /** Whether logs were damaged before their end, and are not recovered yet. */
+  /// Whether logs were damaged before their end, and are not recovered yet.
   boolean hasDamagedLogs() {
     return Files.exists(unread);
   }
 
-  /** Returns the last acknowledged write, which the database must contain at startup. */
+  /// Returns the last acknowledged write, which the database must contain at startup.
   public Mark acknowledged() {
     return acknowledged;
   }
 
-  /**
-   * Passes all readable batches of corrupt logs to the listener, also those that the database has.
-   * They must be written before {@link #finish}, so that a crash in between loses nothing.
-   *
-   * @return whether there are any logs
-   */
+  /// Passes all readable batches of corrupt logs to the listener, also those that the database has.
+  /// They must be written before [#finish], so that a crash in between loses nothing.
+  ///
+  /// @return whether there are any logs
   public boolean each(Consumer<LogBatch> listener) {
     List<Path> logs = DatabaseFiles.of(unread, DatabaseFiles.LOG);
     for (Path log : logs) {
@@ -144,7 +136,7 @@ public final class LogRecovery {
     return !logs.isEmpty();
   }
 
-  /** Renames the folder of corrupt logs, which are kept for analysis. */
+  /// Renames the folder of corrupt logs, which are kept for analysis.
   public void finish() {
     try {
       int number = 1;

@@ -22,11 +22,9 @@ import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The copy of a database that a {@link Migration} changes. Column families are named as on the
- * disk; "default" has the values about the database itself. One is created when it is first used,
- * and dropped at the end if the newest format does not have it.
- */
+/// The copy of a database that a [Migration] changes. Column families are named as on the disk;
+/// "default" has the values about the database itself. One is created when it is first used, and
+/// dropped at the end if the newest format does not have it.
 public final class MigratingDatabase implements AutoCloseable {
 
   public interface Visitor {
@@ -45,9 +43,7 @@ public final class MigratingDatabase implements AutoCloseable {
   private final WriteOptions write;
   private final RocksDB rocks;
 
-  /**
-   * @param stored the layout that the database has now
-   */
+  /// @param stored the layout that the database has now
   MigratingDatabase(StoreOptions options, DatabaseLayout stored, DatabaseLayout newest)
       throws RocksDBException {
     this.newest = newest;
@@ -71,7 +67,7 @@ public final class MigratingDatabase implements AutoCloseable {
     }
   }
 
-  /** Visits the rows that a column family has now, in key order. The visitor may change them. */
+  /// Visits the rows that a column family has now, in key order. The visitor may change them.
   public void forEach(String column, Visitor visitor) throws RocksDBException {
     long expected = rocks.getLongProperty(handle(column), "rocksdb.estimate-num-keys");
     long reported = System.nanoTime();
@@ -101,18 +97,18 @@ public final class MigratingDatabase implements AutoCloseable {
     rocks.delete(handle(column), write, key);
   }
 
-  /** Deletes a column family with all its rows, at no cost however many they are. */
+  /// Deletes a column family with all its rows, at no cost however many they are.
   public void drop(String column) throws RocksDBException {
     rocks.dropColumnFamily(handle(column));
     requireNonNull(handles.remove(column)).close();
   }
 
-  /** The sequence number of the newest write. */
+  /// The sequence number of the newest write.
   long newestWrite() {
     return rocks.getLatestSequenceNumber();
   }
 
-  /** Gives the database the newest format's column families and number, and syncs it. */
+  /// Gives the database the newest format's column families and number, and syncs it.
   void finish() throws RocksDBException {
     for (String column : List.copyOf(handles.keySet())) {
       if (!column.equals(DEFAULT) && newest.family(column) == null) {

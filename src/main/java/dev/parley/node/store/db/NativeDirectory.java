@@ -8,16 +8,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/**
- * A temporary directory into which native libraries are unpacked, since the system loads them from
- * files only. It is deleted when they are loaded.
- */
+/// A temporary directory into which native libraries are unpacked, since the system loads them from
+/// files only. It is deleted when they are loaded.
 public final class NativeDirectory implements AutoCloseable {
 
   private static final String PREFIX = "parley-native-";
   private static final String ROOT = "root";
 
-  /** The free space required for unpacking: twice the size of all native libraries. */
+  /// The free space required for unpacking: twice the size of all native libraries.
   private static final long NEEDED_BYTES = 32L << 20;
 
   private static final FileAttribute<?> OWNER_ONLY =
@@ -29,12 +27,10 @@ public final class NativeDirectory implements AutoCloseable {
     this.path = path;
   }
 
-  /**
-   * Creates a directory.
-   *
-   * @throws IOException if libraries can't be loaded from there, with an explanation for the
-   *     operator
-   */
+  /// Creates a directory.
+  ///
+  /// @throws IOException if libraries can't be loaded from there, with an explanation for the
+  ///   operator
   public static NativeDirectory in(Path parent) throws IOException {
     if (!Files.isWritable(parent)) {
       throw new IOException(parent + " cannot be written to");
@@ -60,10 +56,8 @@ public final class NativeDirectory implements AutoCloseable {
     }
   }
 
-  /**
-   * Creates a temporary directory without the JDK's name generator, whose initialization slows down
-   * short commands.
-   */
+  /// Creates a temporary directory without the JDK's name generator, whose initialization slows
+  /// down short commands.
   private static Path create(Path parent) throws IOException {
     Path path = parent.resolve(PREFIX + ProcessHandle.current().pid() + "-" + System.nanoTime());
     boolean posix = parent.getFileSystem().supportedFileAttributeViews().contains("posix");
@@ -74,7 +68,7 @@ public final class NativeDirectory implements AutoCloseable {
     return path;
   }
 
-  /** Deletes the directory; loaded libraries no longer need their files. */
+  /// Deletes the directory; loaded libraries no longer need their files.
   @Override
   public void close() throws IOException {
     delete(path);

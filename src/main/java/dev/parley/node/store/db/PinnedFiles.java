@@ -17,17 +17,15 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * A checkpoint of a database, taken without the help of the process that writes to it.
- *
- * <p>RocksDB only appends to its files, and it notes in the manifest that a file is obsolete before
- * it deletes the file. So the files that are opened while the manifest does not change are what a
- * crash would have left at that moment. An open file stays readable after it is deleted, and the
- * system frees it when the reader ends, however it ends.
- */
+/// A checkpoint of a database, taken without the help of the process that writes to it.
+///
+/// RocksDB only appends to its files, and it notes in the manifest that a file is obsolete before
+/// it deletes the file. So the files that are opened while the manifest does not change are what a
+/// crash would have left at that moment. An open file stays readable after it is deleted, and the
+/// system frees it when the reader ends, however it ends.
 public final class PinnedFiles implements AutoCloseable {
 
-  /** A file of the database at one time. A finished table never changes. */
+  /// A file of the database at one time. A finished table never changes.
   public record Version(String name, long size, long modifiedNanos) {
 
     public boolean isTable() {
@@ -35,24 +33,21 @@ public final class PinnedFiles implements AutoCloseable {
     }
   }
 
-  /** An open file. Only the bytes up to the size of its version belong to the checkpoint. */
+  /// An open file. Only the bytes up to the size of its version belong to the checkpoint.
   public record Pinned(Version version, FileChannel channel) {}
 
-  /** The database state that must stay unchanged while a checkpoint's files are opened. */
+  /// The database state that must stay unchanged while a checkpoint's files are opened.
   private record State(Object directory, Version manifest, List<Path> logs) {}
 
-  /**
-   * Files that a copy does not need. {@code LOCK} must never be opened: when a process closes a
-   * file, it loses its lock on that file. Without {@code EPOCH}, a restored database accepts no
-   * cursor of the original.
-   */
+  /// Files that a copy does not need. `LOCK` must never be opened: when a process closes a file, it
+  /// loses its lock on that file. Without `EPOCH`, a restored database accepts no cursor of the
+  /// original.
   private static final Pattern LEFT_OUT =
       Pattern.compile(
           "LOCK|WRITTEN|EPOCH|LOG(\\.old\\..*)?|(OPTIONS|MANIFEST)-\\d+|.*\\.(dbtmp|new)");
 
-  /**
-   * The limit on pinned SST files, so that a node's own backup cannot exhaust its file descriptors.
-   */
+  /// The limit on pinned SST files, so that a node's own backup cannot exhaust its file
+  /// descriptors.
   private static final int OPEN_TABLES = 128;
 
   private static final String CURRENT = "CURRENT";
@@ -64,17 +59,17 @@ public final class PinnedFiles implements AutoCloseable {
     this.acknowledged = acknowledged;
   }
 
-  /** Whether the directory holds a database. */
+  /// Whether the directory holds a database.
   public static boolean isDatabase(Path directory) {
     return Files.exists(directory.resolve(CURRENT));
   }
 
-  /** Lists the current SST files, including unfinished and obsolete ones. */
+  /// Lists the current SST files, including unfinished and obsolete ones.
   public static List<Version> tables(Path directory) throws IOException {
     return versions(directory).stream().filter(Version::isTable).toList();
   }
 
-  /** Opens one file; empty if it was deleted. */
+  /// Opens one file; empty if it was deleted.
   public static Optional<FileChannel> open(Path directory, Version file) throws IOException {
     try {
       return Optional.of(
@@ -85,12 +80,10 @@ public final class PinnedFiles implements AutoCloseable {
     }
   }
 
-  /**
-   * Tries to take a checkpoint.
-   *
-   * @param isCopied the tables that the caller has already, which are not opened
-   * @return empty if the database changed meanwhile, or if the caller must copy more tables first
-   */
+  /// Tries to take a checkpoint.
+  ///
+  /// @param isCopied the tables that the caller has already, which are not opened
+  /// @return empty if the database changed meanwhile, or if the caller must copy more tables first
   public static Optional<PinnedFiles> take(Path directory, Predicate<Version> isCopied)
       throws IOException {
     PinnedFiles files = new PinnedFiles(HighWaterMark.read(directory).sequence());
@@ -108,7 +101,7 @@ public final class PinnedFiles implements AutoCloseable {
     return isWhole ? Optional.of(files) : Optional.empty();
   }
 
-  /** Fails if the database is so damaged that {@link #take} can never succeed. */
+  /// Fails if the database is so damaged that [#take] can never succeed.
   public static void requireWhole(Path directory) {
     DatabaseFiles.requireWhole(directory);
   }
@@ -145,7 +138,7 @@ public final class PinnedFiles implements AutoCloseable {
         DatabaseFiles.of(directory, DatabaseFiles.LOG));
   }
 
-  /** Lists all names before it reads any size, so that each log but the newest is complete. */
+  /// Lists all names before it reads any size, so that each log but the newest is complete.
   private static List<Version> versions(Path directory) throws IOException {
     List<String> names;
     try (Stream<Path> files = Files.list(directory)) {
@@ -174,12 +167,12 @@ public final class PinnedFiles implements AutoCloseable {
         name, attributes.size(), attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS));
   }
 
-  /** The files that the caller must copy. */
+  /// The files that the caller must copy.
   public List<Pinned> opened() {
     return List.copyOf(opened);
   }
 
-  /** The sequence number of the newest write that was acknowledged before the checkpoint. */
+  /// The sequence number of the newest write that was acknowledged before the checkpoint.
   public long acknowledged() {
     return acknowledged;
   }

@@ -17,17 +17,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.rocksdb.RocksDBException;
 
-/**
- * Builds a new database from all readable data of a damaged one, which is kept. It reads tables and
- * logs one by one, so it needs neither CURRENT nor a manifest. Only for a process that has no
- * database open.
- *
- * <p>The new database is built next to the old one, and replaces it at the end with two renames. If
- * a repair is interrupted, the next one starts again, or does the second rename.
- */
+/// Builds a new database from all readable data of a damaged one, which is kept. It reads tables
+/// and logs one by one, so it needs neither CURRENT nor a manifest. Only for a process that has no
+/// database open.
+///
+/// The new database is built next to the old one, and replaces it at the end with two renames. If a
+/// repair is interrupted, the next one starts again, or does the second rename.
 public final class Repair {
 
-  /** The needed disk space, relative to the old database, with room for compactions. */
+  /// The needed disk space, relative to the old database, with room for compactions.
   private static final double SPACE = 1.5;
 
   private final StoreOptions options;
@@ -37,12 +35,11 @@ public final class Repair {
   private final Path directory;
   private final Replacement paths;
 
-  /**
-   * Column families by their number in the log. Tables give the numbers; the default is enum order.
-   */
+  /// Column families by their number in the log. Tables give the numbers; the default is enum
+  /// order.
   private final Map<Integer, Family> families = new HashMap<>();
 
-  /** Whether records may be lost, because unreadable parts may have contained some. */
+  /// Whether records may be lost, because unreadable parts may have contained some.
   private boolean lossy;
 
   private Repair(
@@ -59,20 +56,18 @@ public final class Repair {
     layout.families().forEach(family -> families.put(family.ordinal() + 1, family));
   }
 
-  /** The repair command, for messages to the operator. */
+  /// The repair command, for messages to the operator.
   public static String command(Path database) {
     Path data = database.toAbsolutePath().getParent();
     return "`parley repair --data " + (data == null ? database : data) + "`";
   }
 
-  /**
-   * Repairs a database.
-   *
-   * @param rescueInto creates the {@link Salvage} that fills the new database
-   * @param always repair even without damage, to create all indexes again
-   * @param out receives a report
-   * @return whether a new database was built
-   */
+  /// Repairs a database.
+  ///
+  /// @param rescueInto creates the [Salvage] that fills the new database
+  /// @param always repair even without damage, to create all indexes again
+  /// @param out receives a report
+  /// @return whether a new database was built
   public static boolean database(
       StoreOptions options,
       DatabaseLayout layout,
@@ -82,14 +77,14 @@ public final class Repair {
     return new Repair(options, layout, rescueInto, out).run(always);
   }
 
-  /** Whether there is a database, or remains of one. */
+  /// Whether there is a database, or remains of one.
   public static boolean isPossible(Path database) {
     return DatabaseFiles.exist(database)
         || Files.exists(Replacement.byRepair(database).finished())
         || Replacement.byUpgrade(database).isHalfSwapped();
   }
 
-  /** Removes the warning that records are missing. */
+  /// Removes the warning that records are missing.
   public static void acceptLoss(Path database) {
     DatabaseLock lock = DatabaseLock.of(database);
     try {
@@ -128,7 +123,7 @@ public final class Repair {
     }
   }
 
-  /** Reports all damage; true if there is any. */
+  /// Reports all damage; true if there is any.
   private boolean inspect() {
     boolean damaged = false;
     for (Path table : DatabaseFiles.of(directory, DatabaseFiles.TABLE)) {
@@ -153,10 +148,8 @@ public final class Repair {
     return damaged;
   }
 
-  /**
-   * Rejects a database of another format, whose rows would be misread. The format is read from the
-   * SST files, since the manifest may be lost.
-   */
+  /// Rejects a database of another format, whose rows would be misread. The format is read from the
+  /// SST files, since the manifest may be lost.
   private void requireOwnFormat() {
     SortedSet<Integer> formats = new TreeSet<>();
     for (Path file : DatabaseFiles.of(directory, DatabaseFiles.TABLE)) {

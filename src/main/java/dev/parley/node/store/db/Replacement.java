@@ -18,15 +18,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Replaces a database with a new one, by a repair or an upgrade. All its directories are next to
- * the database, so that a rename needs no copying.
- *
- * @param database the database, with links resolved
- * @param unfinished the new database while it is being built
- * @param finished the new database when it is complete
- * @param keptPrefix how the names of the replaced databases begin; a number follows
- */
+/// Replaces a database with a new one, by a repair or an upgrade. All its directories are next to
+/// the database, so that a rename needs no copying.
+///
+/// @param database the database, with links resolved
+/// @param unfinished the new database while it is being built
+/// @param finished the new database when it is complete
+/// @param keptPrefix how the names of the replaced databases begin; a number follows
 record Replacement(Path database, Path unfinished, Path finished, String keptPrefix) {
 
   static Replacement byRepair(Path directory) {
@@ -47,10 +45,8 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
         name + kept);
   }
 
-  /**
-   * Resolves symlinks to the database, including one that dangles between the two renames of a
-   * swap.
-   */
+  /// Resolves symlinks to the database, including one that dangles between the two renames of a
+  /// swap.
   private static Path resolveLinks(Path directory) {
     try {
       if (Files.exists(directory)) {
@@ -64,12 +60,12 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     }
   }
 
-  /** Whether a process died between the two renames of a {@link #swap}. */
+  /// Whether a process died between the two renames of a [#swap].
   boolean isHalfSwapped() {
     return Files.exists(finished) && !Files.exists(database);
   }
 
-  /** Fails unless the database directory can be renamed, which a mount point cannot. */
+  /// Fails unless the database directory can be renamed, which a mount point cannot.
   void requireSwap() {
     Path parent = database.getParent();
     if (parent == null || !mountOf(parent).equals(mountOf(database))) {
@@ -80,7 +76,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     }
   }
 
-  /** Returns a directory's file store; empty if its mount point is not listed, as in a chroot. */
+  /// Returns a directory's file store; empty if its mount point is not listed, as in a chroot.
   private static Optional<FileStore> mountOf(Path directory) {
     try {
       return Optional.of(Files.getFileStore(directory));
@@ -91,7 +87,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     }
   }
 
-  /** Deletes the new database, complete or not. */
+  /// Deletes the new database, complete or not.
   void clear() {
     delete(unfinished);
     if (Files.exists(finished)) {
@@ -102,7 +98,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     }
   }
 
-  /** Deletes the databases that were replaced before this time, and returns them. */
+  /// Deletes the databases that were replaced before this time, and returns them.
   List<Path> deleteKept(Instant before) {
     List<Path> deleted = new ArrayList<>();
     try (Stream<Path> siblings = Files.list(database.getParent())) {
@@ -135,7 +131,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     }
   }
 
-  /** Marks the new database as complete. */
+  /// Marks the new database as complete.
   void finish() {
     try {
       giveToOwner();
@@ -145,7 +141,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     rename(unfinished, finished);
   }
 
-  /** Gives the files to the owner of the old ones, since root may run the command. */
+  /// Gives the files to the owner of the old ones, since root may run the command.
   private void giveToOwner() throws IOException {
     PosixFileAttributeView old = Files.getFileAttributeView(database, PosixFileAttributeView.class);
     if (old == null) {
@@ -166,7 +162,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     Files.setPosixFilePermissions(unfinished, owned.permissions());
   }
 
-  /** Replaces the old database with the new one; returns where the old one is kept. */
+  /// Replaces the old database with the new one; returns where the old one is kept.
   Path swap() {
     int number = 1;
     while (Files.exists(kept(number))) {
@@ -187,7 +183,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     return database.resolveSibling(keptPrefix + number);
   }
 
-  /** Renames atomically and fsyncs, so that a power failure cannot bring back the old database. */
+  /// Renames atomically and fsyncs, so that a power failure cannot bring back the old database.
   private static void rename(Path from, Path to) {
     try {
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);

@@ -7,18 +7,16 @@ import java.util.StringJoiner;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
-/** Loads RocksDB's native library, once for each process. */
+/// Loads RocksDB's native library, once for each process.
 final class RocksLibrary {
 
   private static boolean loaded;
 
   private RocksLibrary() {}
 
-  /**
-   * Loads the library from the temporary directory, or from the directory of {@code database} if
-   * the first is full or mounted noexec. RocksDB's own loader leaves a copy behind when the process
-   * is killed, and hangs after a failure.
-   */
+  /// Loads the library from the temporary directory, or from the directory of `database` if the
+  /// first is full or mounted noexec. RocksDB's own loader leaves a copy behind when the process is
+  /// killed, and hangs after a failure.
   static synchronized void load(Path database) {
     if (loaded) {
       return;

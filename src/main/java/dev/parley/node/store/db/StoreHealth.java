@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Whether the store accepts writes, and why not. Set by the writer, read by any thread. */
+/// Whether the store accepts writes, and why not. Set by the writer, read by any thread.
 public final class StoreHealth {
 
   private static final Logger LOG = LoggerFactory.getLogger(StoreHealth.class);
@@ -45,27 +45,27 @@ public final class StoreHealth {
     return failure == null && fullDisk == null && missingFiles == null;
   }
 
-  /** Warnings for the operator that don't stop writes. */
+  /// Warnings for the operator that don't stop writes.
   public Warnings warnings() {
     return warnings;
   }
 
-  /** Whether free disk space is so low that large messages are rejected. */
+  /// Whether free disk space is so low that large messages are rejected.
   public boolean isDiskLow() {
     return freeBytes < lowFreeBytes;
   }
 
-  /** Whether at least half of the reserved disk space is free. */
+  /// Whether at least half of the reserved disk space is free.
   public boolean hasHalfOfReserve() {
     return freeBytes >= minFreeBytes / 2;
   }
 
-  /** Sets the supplier of the current retention and file size limits. */
+  /// Sets the supplier of the current retention and file size limits.
   public void setLimits(Supplier<StoreCondition.Limits> inForce) {
     limits = inForce;
   }
 
-  /** Sets the supplier of the backup and saved-key status. It may block on disk I/O. */
+  /// Sets the supplier of the backup and saved-key status. It may block on disk I/O.
   public void setSaved(Supplier<RecoveryState.Saved> inDataDirectory) {
     saved = inDataDirectory;
   }
@@ -78,7 +78,7 @@ public final class StoreHealth {
     return failure != null;
   }
 
-  /** Whether the database's files are in place. */
+  /// Whether the database's files are in place.
   boolean hasFiles() {
     return missingFiles == null;
   }
@@ -87,12 +87,12 @@ public final class StoreHealth {
     return fullDisk == null;
   }
 
-  /** Whether a full disk is the only reason why writes are rejected. */
+  /// Whether a full disk is the only reason why writes are rejected.
   boolean lacksOnlySpace() {
     return fullDisk != null && failure == null && missingFiles == null;
   }
 
-  /** Why writes are rejected, without the paths that the operator sees. */
+  /// Why writes are rejected, without the paths that the operator sees.
   String reasonForClients() {
     if (missingFiles != null) {
       return "the database's files were moved, deleted or replaced";
@@ -102,7 +102,7 @@ public final class StoreHealth {
         : "the store cannot write; the node's log says why";
   }
 
-  /** Why writes are rejected, for operators. */
+  /// Why writes are rejected, for operators.
   public String reason() {
     String missing = missingFiles;
     if (missing != null) {
@@ -116,7 +116,7 @@ public final class StoreHealth {
     return full != null ? full : "the store accepts writes";
   }
 
-  /** The size of the files that keep purged records for an undo. */
+  /// The size of the files that keep purged records for an undo.
   public long purgedBytes() {
     return purgedBytes;
   }
@@ -128,28 +128,28 @@ public final class StoreHealth {
     }
   }
 
-  /** Notes that the copies of purged records are gone, also those that were not counted yet. */
+  /// Notes that the copies of purged records are gone, also those that were not counted yet.
   public void undoDeleted() {
     purgedBytes = 0;
     undoVersion.incrementAndGet();
   }
 
-  /** Returns a counter that increments whenever the undo copies of purged records change. */
+  /// Returns a counter that increments whenever the undo copies of purged records change.
   public long undoVersion() {
     return undoVersion.get();
   }
 
-  /** Counts new messages. */
+  /// Counts new messages.
   public void stored(long newMessages) {
     messages.addAndGet(newMessages);
   }
 
-  /** Counts how long the first change of a commit has waited. */
+  /// Counts how long the first change of a commit has waited.
   void committedAfter(long nanos) {
     commitTimes.add(nanos);
   }
 
-  /** Runs a commit or an fsync, and measures how long it blocks the writer. */
+  /// Runs a commit or an fsync, and measures how long it blocks the writer.
   void timeWrite(Runnable write) {
     writes.time(write);
   }
@@ -179,7 +179,7 @@ public final class StoreHealth {
     }
   }
 
-  /** Stops writes while the files are missing, since writes to deleted files are lost. */
+  /// Stops writes while the files are missing, since writes to deleted files are lost.
   void setFilesPresent(boolean there, Path directory) {
     boolean were = missingFiles == null;
     missingFiles =

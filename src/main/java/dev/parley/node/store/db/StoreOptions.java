@@ -8,22 +8,20 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Options of a store.
- *
- * @param directory of the database
- * @param durability when the log is synced
- * @param flushInterval after which a write is synced if nobody waits for it
- * @param queueLimit how many records may wait for the writer before it rejects more
- * @param readers how many queries run at once
- * @param cacheBytes the size of the block cache, which includes the write buffers
- * @param writeBufferBytes the size of the write buffers of all column families
- * @param minFreeDiskBytes the free disk space below which writes are rejected
- * @param retention how long messages are kept
- * @param files the limits of files, unless the node is private
- * @param maxReplayBytes the memory that the replay of one group may take
- * @param network the id of the roster that the store obeys; null if the node is not private
- */
+/// Options of a store.
+///
+/// @param directory of the database
+/// @param durability when the log is synced
+/// @param flushInterval after which a write is synced if nobody waits for it
+/// @param queueLimit how many records may wait for the writer before it rejects more
+/// @param readers how many queries run at once
+/// @param cacheBytes the size of the block cache, which includes the write buffers
+/// @param writeBufferBytes the size of the write buffers of all column families
+/// @param minFreeDiskBytes the free disk space below which writes are rejected
+/// @param retention how long messages are kept
+/// @param files the limits of files, unless the node is private
+/// @param maxReplayBytes the memory that the replay of one group may take
+/// @param network the id of the roster that the store obeys; null if the node is not private
 public record StoreOptions(
     Path directory,
     Durability durability,
@@ -47,10 +45,8 @@ public record StoreOptions(
   public static final long DEFAULT_WRITE_BUFFER_BYTES = DEFAULT_CACHE_BYTES / 2;
   public static final long DEFAULT_MIN_FREE_DISK_BYTES = 256L << 20;
 
-  /**
-   * @param retention how long files are kept; zero for as long as messages
-   * @param largest the largest file that a client may send, before encryption; 0 for no limit
-   */
+  /// @param retention how long files are kept; zero for as long as messages
+  /// @param largest the largest file that a client may send, before encryption; 0 for no limit
   public record Files(Duration retention, long largest) {
     public static final Files DEFAULTS =
         new Files(Duration.ZERO, NetworkSettings.DEFAULTS.largestFile());
@@ -72,12 +68,12 @@ public record StoreOptions(
         null);
   }
 
-  /** How long files are kept, unless the node is private. */
+  /// How long files are kept, unless the node is private.
   public Duration fileRetention() {
     return files.retention().isZero() ? retention : files.retention();
   }
 
-  /** Returns a copy of these options with another database directory. */
+  /// Returns a copy of these options with another database directory.
   public StoreOptions in(Path value) {
     return with(copy -> copy.directory = value);
   }
@@ -104,7 +100,7 @@ public record StoreOptions(
     return copy.toOptions();
   }
 
-  /** A mutable copy of the options, for the {@code with} methods. */
+  /// A mutable copy of the options, for the `with` methods.
   private final class Copy {
     Path directory = directory();
     Durability durability = durability();

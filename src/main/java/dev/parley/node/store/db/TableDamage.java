@@ -8,10 +8,8 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Finds corrupt tables from failed reads, and turns off compaction for their column families: a
- * compaction that fails at the damage would stop all writes. Thread-safe.
- */
+/// Finds corrupt tables from failed reads, and turns off compaction for their column families: a
+/// compaction that fails at the damage would stop all writes. Thread-safe.
 final class TableDamage {
 
   private static final Logger LOG = LoggerFactory.getLogger(TableDamage.class);
@@ -25,7 +23,7 @@ final class TableDamage {
     this.database = database;
   }
 
-  /** Checks whether a failure is caused by a corrupt table. */
+  /// Checks whether a failure is caused by a corrupt table.
   void check(RocksDBException failure) {
     if (database.isReadOnly()) {
       return;

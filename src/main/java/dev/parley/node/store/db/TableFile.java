@@ -12,14 +12,14 @@ import org.rocksdb.SstFileReader;
 import org.rocksdb.SstFileReaderIterator;
 import org.rocksdb.Status;
 
-/** Reads a single table file of RocksDB, without opening the database. */
+/// Reads a single table file of RocksDB, without opening the database.
 public final class TableFile implements AutoCloseable {
 
   interface Listener {
     void row(byte[] key, byte[] value);
   }
 
-  /** The length of a key's beginning that distinguishes blocks. */
+  /// The length of a key's beginning that distinguishes blocks.
   private static final int KEY = 48;
 
   private final Options options;
@@ -47,7 +47,7 @@ public final class TableFile implements AutoCloseable {
     }
   }
 
-  /** Verifies the checksums of all blocks, bypassing the system's cache if possible. */
+  /// Verifies the checksums of all blocks, bypassing the system's cache if possible.
   public static void verify(Path file) throws RocksDBException {
     try (TableFile table = open(file, true)) {
       table.reader.verifyChecksum();
@@ -65,21 +65,19 @@ public final class TableFile implements AutoCloseable {
     return e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption;
   }
 
-  /** The name of the table's column family. */
+  /// The name of the table's column family.
   String column() throws RocksDBException {
     return new String(reader.getTableProperties().getColumnFamilyName(), StandardCharsets.US_ASCII);
   }
 
-  /** Returns the id by which the write-ahead log references this table's column family. */
+  /// Returns the id by which the write-ahead log references this table's column family.
   int columnNumber() throws RocksDBException {
     return (int) reader.getTableProperties().getColumnFamilyId();
   }
 
-  /**
-   * Reads every readable row, also after damage.
-   *
-   * @return the number of skipped corrupt blocks
-   */
+  /// Reads every readable row, also after damage.
+  ///
+  /// @return the number of skipped corrupt blocks
   int each(Listener listener) {
     int damages = 0;
     try (ReadOptions reading = new ReadOptions().setReadaheadSize(1 << 20);
@@ -100,7 +98,7 @@ public final class TableFile implements AutoCloseable {
     return damages;
   }
 
-  /** Returns the corruption error at the iterator's position. */
+  /// Returns the corruption error at the iterator's position.
   private static @Nullable String damage(SstFileReaderIterator rows) {
     try {
       rows.status();
@@ -110,12 +108,10 @@ public final class TableFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Moves to the end of the corrupt block after the key {@code last}. It finds the end by seeking:
-   * first with growing steps, then by binary search.
-   *
-   * @return the first possible key after it, null if the damage reaches to the end
-   */
+  /// Moves to the end of the corrupt block after the key `last`. It finds the end by seeking: first
+  /// with growing steps, then by binary search.
+  ///
+  /// @return the first possible key after it, null if the damage reaches to the end
   private static byte @Nullable [] skipDamage(
       SstFileReaderIterator rows, byte[] last, String damage) {
     int width = Math.max(last.length, KEY);

@@ -15,12 +15,10 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Brings a database of an older format to the newest. The migrations change a checkpoint of it,
- * which then takes its place. The old database is never changed, and is kept for a week.
- *
- * <p>If the process dies, the next start begins again, or does the last rename.
- */
+/// Brings a database of an older format to the newest. The migrations change a checkpoint of it,
+/// which then takes its place. The old database is never changed, and is kept for a week.
+///
+/// If the process dies, the next start begins again, or does the last rename.
 public final class Upgrade {
 
   private static final Logger LOG = LoggerFactory.getLogger(Upgrade.class);
@@ -39,7 +37,7 @@ public final class Upgrade {
     this.directory = replacement.database();
   }
 
-  /** Deletes the old databases that upgrades have kept for long enough. A failure is logged. */
+  /// Deletes the old databases that upgrades have kept for long enough. A failure is logged.
   public static void deleteOldDatabases(Path database, Instant now) {
     try {
       for (Path kept : Replacement.byUpgrade(database).deleteKept(now.minus(KEPT_FOR))) {
@@ -50,14 +48,14 @@ public final class Upgrade {
     }
   }
 
-  /** Does the last rename of an upgrade that was interrupted between its two renames. */
+  /// Does the last rename of an upgrade that was interrupted between its two renames.
   void finishInterrupted() {
     if (replacement.isHalfSwapped()) {
       logDone(replacement.swap());
     }
   }
 
-  /** Upgrades the database. Returns false if no migration applies to its format. */
+  /// Upgrades the database. Returns false if no migration applies to its format.
   boolean runIfNeeded() {
     DatabaseCheck check = new DatabaseCheck(options, layout);
     if (layout.migrations().isEmpty() || layout.migrationsFrom(check.storedFormat()).isEmpty()) {
@@ -107,7 +105,7 @@ public final class Upgrade {
     logDone(replacement.swap());
   }
 
-  /** Creates the checkpoint to migrate. Tables are immutable, so they are hard-linked. */
+  /// Creates the checkpoint to migrate. Tables are immutable, so they are hard-linked.
   private void copyToCheckpoint() throws IOException {
     Path checkpoint = Files.createDirectory(replacement.unfinished());
     List<Path> files;

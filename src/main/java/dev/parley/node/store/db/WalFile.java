@@ -10,10 +10,8 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
-/**
- * Reads a write-ahead log of RocksDB, also after damage, where RocksDB itself stops. A log is a
- * sequence of blocks; a batch has one or more fragments, each with checksum and length.
- */
+/// Reads a write-ahead log of RocksDB, also after damage, where RocksDB itself stops. A log is a
+/// sequence of blocks; a batch has one or more fragments, each with checksum and length.
 final class WalFile {
 
   private static final int BLOCK = 32 << 10;
@@ -24,13 +22,11 @@ final class WalFile {
   private static final int FIRST = 2;
   private static final int LAST = 4;
 
-  /**
-   * The condition of a log.
-   *
-   * @param isDamaged whether there is damage before the last complete batch; an incomplete end
-   *     doesn't count
-   * @param soundLength the length up to the first damage, or of the whole log
-   */
+  /// The condition of a log.
+  ///
+  /// @param isDamaged whether there is damage before the last complete batch; an incomplete end
+  ///   doesn't count
+  /// @param soundLength the length up to the first damage, or of the whole log
   record Condition(boolean isDamaged, long soundLength) {}
 
   private final Consumer<LogBatch> listener;
@@ -48,7 +44,7 @@ final class WalFile {
     this.listener = listener;
   }
 
-  /** Reads all complete batches. */
+  /// Reads all complete batches.
   static Condition read(Path file, Consumer<LogBatch> listener) throws IOException {
     WalFile log = new WalFile(listener);
     try (InputStream in = Files.newInputStream(file)) {

@@ -3,10 +3,8 @@ package dev.parley.node.store.db;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/**
- * How long commits and fsyncs block the writer. Unlike {@link CommitTimes}, it sees a write that
- * never ends. The writer's thread times its writes, and any thread may read the result.
- */
+/// How long commits and fsyncs block the writer. Unlike [CommitTimes], it sees a write that never
+/// ends. The writer's thread times its writes, and any thread may read the result.
 final class WriteDurations {
 
   private static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -44,7 +42,7 @@ final class WriteDurations {
     isWriting = false;
   }
 
-  /** Returns the duration of the longest write of the last minute, or of the one in progress. */
+  /// Returns the duration of the longest write of the last minute, or of the one in progress.
   synchronized long longestMicros() {
     return TimeUnit.NANOSECONDS.toMicros(longestNanos(nanoTime.getAsLong()));
   }

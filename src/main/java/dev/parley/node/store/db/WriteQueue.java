@@ -15,19 +15,15 @@ import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/**
- * The bounded queue behind group commit: requests that arrive while the writer is busy share its
- * next commit. Rejects requests while the store is not writable. Confined to the writer's thread.
- *
- * @param <T> a request, with one or more changes
- */
+/// The bounded queue behind group commit: requests that arrive while the writer is busy share its
+/// next commit. Rejects requests while the store is not writable. Confined to the writer's thread.
+///
+/// @param <T> a request, with one or more changes
 public final class WriteQueue<T> {
 
-  /**
-   * The size of requests and the bounds of the queue.
-   *
-   * @param oversize whether a request above {@code maxBytes} is taken while no other waits
-   */
+  /// The size of requests and the bounds of the queue.
+  ///
+  /// @param oversize whether a request above `maxBytes` is taken while no other waits
   public record Bounds<T>(
       ToIntFunction<T> changes,
       int maxChanges,
@@ -44,15 +40,13 @@ public final class WriteQueue<T> {
   private List<Message<T>> waiting = new ArrayList<>();
   private long waitingBytes;
 
-  /** When the first of the waiting requests arrived. */
+  /// When the first of the waiting requests arrived.
   private long waitingSince;
 
   private boolean stopped;
   private Predicate<T> isUrgent = _ -> false;
 
-  /**
-   * @param queued counts the changes that wait or are being written
-   */
+  /// @param queued counts the changes that wait or are being written
   public WriteQueue(
       Context context,
       Bounds<T> bounds,
@@ -68,7 +62,7 @@ public final class WriteQueue<T> {
     this.commit = commit;
   }
 
-  /** Sets which requests are committed although the disk has only its reserve left. */
+  /// Sets which requests are committed although the disk has only its reserve left.
   public void useReserveFor(Predicate<T> urgent) {
     isUrgent = urgent;
   }
@@ -122,7 +116,7 @@ public final class WriteQueue<T> {
     return requireNonNull(byUrgency.get(true));
   }
 
-  /** Writes the waiting requests, and rejects later ones. */
+  /// Writes the waiting requests, and rejects later ones.
   public void stop() {
     drain();
     disk.syncIfNeeded();
@@ -133,10 +127,8 @@ public final class WriteQueue<T> {
     return stopped;
   }
 
-  /**
-   * Rejects all requests, since nothing can be written. This has no effect on requests that were
-   * answered.
-   */
+  /// Rejects all requests, since nothing can be written. This has no effect on requests that were
+  /// answered.
   public void refuseAll(List<Message<T>> requests) {
     Refusal refusal = health.lacksOnlySpace() ? Refusal.DISK_FULL : Refusal.UNAVAILABLE;
     requests.forEach(request -> refuse(request, refusal, health.reasonForClients()));

@@ -6,35 +6,31 @@ import dev.parley.node.store.rows.Tag;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
-/**
- * An in-memory hash table that finds the newest arrivals by tag. The entries are in a ring buffer,
- * two for each arrival: one for each of its tags. Entries with the same tag form a linked list,
- * newest first.
- */
+/// An in-memory hash table that finds the newest arrivals by tag. The entries are in a ring buffer,
+/// two for each arrival: one for each of its tags. Entries with the same tag form a linked list,
+/// newest first.
 final class ArrivalIndex {
 
   private static final int SMALLEST = 1 << 13;
   private static final int LARGEST = 2 * ArrivalLog.KEPT;
   private static final int NONE = -1;
 
-  /** The hash multiplier. It is secret, so that nobody can choose tags that share a bucket. */
+  /// The hash multiplier. It is secret, so that nobody can choose tags that share a bucket.
   private final long factor;
 
   private long first = -1;
   private long newest;
   private long[] tags;
 
-  /** For each entry: the previous entry with the same tag. */
+  /// For each entry: the previous entry with the same tag.
   private int[] older;
 
-  /** The collision chain: links the newest entries of the tags that share a bucket. */
+  /// The collision chain: links the newest entries of the tags that share a bucket.
   private int[] next;
 
   private int[] buckets;
 
-  /**
-   * @param secret a random number
-   */
+  /// @param secret a random number
   ArrivalIndex(long secret) {
     factor = secret | 1;
     allocate(SMALLEST);
@@ -48,7 +44,7 @@ final class ArrivalIndex {
     Arrays.fill(buckets, NONE);
   }
 
-  /** Adds an arrival, whose number is greater than all earlier ones. */
+  /// Adds an arrival, whose number is greater than all earlier ones.
   void add(Arrival arrival) {
     first = first < 0 ? arrival.number() : first;
     if (2 * (arrival.number() - first) >= tags.length && tags.length < LARGEST) {
@@ -93,7 +89,7 @@ final class ArrivalIndex {
     return slot;
   }
 
-  /** Takes the newest entry of a tag out of its bucket, and returns it. */
+  /// Takes the newest entry of a tag out of its bucket, and returns it.
   private int unlink(long tag) {
     int bucket = bucket(tag);
     int before = NONE;
@@ -110,9 +106,7 @@ final class ArrivalIndex {
     return slot;
   }
 
-  /**
-   * Calls {@code found} with the numbers of a tag's arrivals, newest first, back to {@code after}.
-   */
+  /// Calls `found` with the numbers of a tag's arrivals, newest first, back to `after`.
   void find(long tag, long after, int limit, LongConsumer found) {
     int slot = newestOf(tag);
     long later = Long.MAX_VALUE;

@@ -11,25 +11,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The cursors of event streams. A cursor has a part for this node and one for each sibling, such as
- * {@code 4711-96a649ec_Ab3xYz.4690-0c1d2e3f_Qr7sTu}. Each part is a position in the arrival log of
- * the node that it names, up to which the client has missed nothing. So any of these nodes can
- * continue the stream, even if all others are gone.
- *
- * <p>The hex digits of a position are mixed with the {@linkplain Database#epoch epoch} of its
- * node's database. So a node that has lost records knows none of its earlier cursors, and all its
- * clients compare.
- */
+/// The cursors of event streams. A cursor has a part for this node and one for each sibling, such
+/// as `4711-96a649ec_Ab3xYz.4690-0c1d2e3f_Qr7sTu`. Each part is a position in the arrival log of
+/// the node that it names, up to which the client has missed nothing. So any of these nodes can
+/// continue the stream, even if all others are gone.
+///
+/// The hex digits of a position are mixed with the [epoch][Database#epoch] of its node's database.
+/// So a node that has lost records knows none of its earlier cursors, and all its clients compare.
 final class EventCursors {
 
-  /** The protocol's limit on a cursor's length. */
+  /// The protocol's limit on a cursor's length.
   private static final int MAX_LENGTH = 256;
 
-  /** The number of sibling positions that fit in a cursor beside this node's. */
+  /// The number of sibling positions that fit in a cursor beside this node's.
   static final int MAX_SIBLINGS = 8;
 
-  /** The length of the peer id suffix that identifies a node in a cursor. */
+  /// The length of the peer id suffix that identifies a node in a cursor.
   private static final int TAG_LENGTH = 6;
 
   private static final Pattern POSITION = Pattern.compile("(\\d+-)([0-9a-f]{8})");
@@ -37,7 +34,7 @@ final class EventCursors {
   private final String tag;
   private final int epoch;
 
-  /** The siblings' parts, the most recently confirmed first. */
+  /// The siblings' parts, the most recently confirmed first.
   private final List<String> parts = new ArrayList<>();
 
   private String siblings = "";
@@ -47,10 +44,8 @@ final class EventCursors {
     this.epoch = epoch;
   }
 
-  /**
-   * Converts between an {@link Arrival#cursor} and its external form, which is mixed with the
-   * database epoch. The function is its own inverse.
-   */
+  /// Converts between an [Arrival#cursor] and its external form, which is mixed with the database
+  /// epoch. The function is its own inverse.
   String mixed(String position) {
     Matcher parts = POSITION.matcher(position);
     return parts.matches()
@@ -63,12 +58,10 @@ final class EventCursors {
     return "_" + peerId.substring(peerId.length() - TAG_LENGTH);
   }
 
-  /**
-   * Records that this node has caught up with a sibling's arrival log up to a position, which later
-   * cursors then include.
-   *
-   * @param position the position in the sibling's {@link #mixed} form
-   */
+  /// Records that this node has caught up with a sibling's arrival log up to a position, which
+  /// later cursors then include.
+  ///
+  /// @param position the position in the sibling's [#mixed] form
   void confirm(String peerId, String position) {
     String its = tagOf(peerId);
     parts.removeIf(part -> part.endsWith(its));
@@ -79,15 +72,13 @@ final class EventCursors {
     siblings = parts.stream().map(part -> "." + part).collect(Collectors.joining());
   }
 
-  /** The cursor of a live stream that has reached an {@link Arrival#cursor} of this node. */
+  /// The cursor of a live stream that has reached an [Arrival#cursor] of this node.
   String live(String position) {
     return shortened(mixed(position) + tag + siblings);
   }
 
-  /**
-   * Returns the cursor of a stream that is still catching up. It keeps the client's sibling
-   * positions, since newer ones would skip events.
-   */
+  /// Returns the cursor of a stream that is still catching up. It keeps the client's sibling
+  /// positions, since newer ones would skip events.
   String behind(String position, String cameWith) {
     return shortened(
         Stream.concat(
@@ -95,7 +86,7 @@ final class EventCursors {
             .collect(Collectors.joining(".")));
   }
 
-  /** This node's {@link Arrival#cursor} in a client's cursor. */
+  /// This node's [Arrival#cursor] in a client's cursor.
   @Nullable String positionIn(String cursor) {
     return split(cursor)
         .filter(this::isOwn)

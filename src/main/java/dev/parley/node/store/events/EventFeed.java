@@ -42,38 +42,32 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Turns committed records into per-user events: it pushes new events to live streams, and replays
- * missed ones to streams that reconnect with a cursor.
- *
- * <p>The feed tails the arrival log, so it can lag behind the writer without losing events.
- * Confined to the worker thread of {@link EventVerticle}.
- */
+/// Turns committed records into per-user events: it pushes new events to live streams, and replays
+/// missed ones to streams that reconnect with a cursor.
+///
+/// The feed tails the arrival log, so it can lag behind the writer without losing events. Confined
+/// to the worker thread of [EventVerticle].
 final class EventFeed {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventFeed.class);
 
-  /** The maximum number of arrivals to read at a time, so that requests do not wait long. */
+  /// The maximum number of arrivals to read at a time, so that requests do not wait long.
   private static final int CHUNK = 1_000;
 
-  /**
-   * The rate limit for rows that are read to find the dialog partners and co-members of users who
-   * change their identity.
-   */
+  /// The rate limit for rows that are read to find the dialog partners and co-members of users who
+  /// change their identity.
   private static final int PARTNERS_PER_SECOND = 100_000;
 
-  /** The rows read to check whether a subscriber has accepted a group. */
+  /// The rows read to check whether a subscriber has accepted a group.
   private static final int ROWS_PER_CO_MEMBER = 3;
 
-  /**
-   * The rate limit for the signals of one group: enough for eight members who type at once. Without
-   * it, a thousand who type would cause a million events.
-   */
+  /// The rate limit for the signals of one group: enough for eight members who type at once.
+  /// Without it, a thousand who type would cause a million events.
   private static final int SIGNALS_PER_SECOND = 2;
 
   static final int SIGNAL_BURST = 8;
 
-  /** The number of groups whose typing-signal rate is tracked. */
+  /// The number of groups whose typing-signal rate is tracked.
   private static final int MAX_SIGNAL_GROUPS = 4_096;
 
   private final TokenBuckets<Hash> signals =
@@ -89,21 +83,19 @@ final class EventFeed {
   private final SubscriberRegistry registry;
   private final MissedEvents missed;
 
-  /** The oldest arrival number from which a stream can be resumed. */
+  /// The oldest arrival number from which a stream can be resumed.
   private long oldest;
 
-  /** The newest arrival that was processed for live streams. */
+  /// The newest arrival that was processed for live streams.
   private Arrival newest;
 
-  /** The arrival number of the newest identity that is not indexed under the roster's tag. */
+  /// The arrival number of the newest identity that is not indexed under the roster's tag.
   private long newestIdentity;
 
-  /**
-   * Reads all arrivals that are kept, which takes about a second for a million.
-   *
-   * @param clock a monotonic clock, in milliseconds
-   * @param maxMemberships see {@link SubscriberRegistry#MAX_MEMBERSHIPS}
-   */
+  /// Reads all arrivals that are kept, which takes about a second for a million.
+  ///
+  /// @param clock a monotonic clock, in milliseconds
+  /// @param maxMemberships see [SubscriberRegistry#MAX_MEMBERSHIPS]
   EventFeed(
       Database database,
       EventCursors cursors,
@@ -130,10 +122,8 @@ final class EventFeed {
     }
   }
 
-  /**
-   * Returns the events that a stream has missed. Without a cursor it starts at the next record.
-   * Call {@link #advance} first, until the feed has caught up.
-   */
+  /// Returns the events that a stream has missed. Without a cursor it starts at the next record.
+  /// Call [#advance] first, until the feed has caught up.
   EventPage read(EventQuery.Read query) {
     Listener listener = registry.touchListener(query.listener(), clock.getAsLong());
     registry.close(listener, query.stream());
@@ -166,14 +156,14 @@ final class EventFeed {
             listener.session());
   }
 
-  /** Turns the position of an event in the arrival log into a cursor for clients. */
+  /// Turns the position of an event in the arrival log into a cursor for clients.
   private static Event withCursor(Event event, UnaryOperator<String> cursorAt) {
     String cursor = cursorAt.apply(event.cursor());
     return new Event(
         cursor, event.record(), event.kind(), event.peer(), event.standing(), event.isSilent());
   }
 
-  /** Why a stream cannot be resumed at a cursor, null if it can. */
+  /// Why a stream cannot be resumed at a cursor, null if it can.
   private @Nullable Resync resync(String cursor) {
     long number = Arrival.numberIn(cursor);
     if (number >= 0 && number < Math.max(oldest, newest.number() - ArrivalLog.KEPT)) {
@@ -203,7 +193,7 @@ final class EventFeed {
         listener.session(), listener.sent(), cursors.live(newest.cursor()));
   }
 
-  /** Sends a signal to the other users of its chat who have accepted that chat. */
+  /// Sends a signal to the other users of its chat who have accepted that chat.
   void relay(Signal signal) {
     List<Subscriber> recipients =
         listeningTo(signal)
@@ -223,7 +213,7 @@ final class EventFeed {
         : Stream.empty();
   }
 
-  /** Forgets listeners that have been silent for too long. */
+  /// Forgets listeners that have been silent for too long.
   void forgetSilent() {
     registry.forgetSilent(clock.getAsLong() - 3 * EventQuery.CHECK_MS);
   }
@@ -240,18 +230,14 @@ final class EventFeed {
     }
   }
 
-  /**
-   * Whether an arrival is an identity without the roster's tag, by which all members of a private
-   * network would find it.
-   */
+  /// Whether an arrival is an identity without the roster's tag, by which all members of a private
+  /// network would find it.
   private boolean isIdentityOutsideRoster(Arrival arrival) {
     return arrival.domain() == Domain.IDENTITY && database.options().network() == null;
   }
 
-  /**
-   * Sends the next arrivals to live streams; returns whether there may be more. After an exception
-   * the feed must be discarded, since it may have skipped an arrival.
-   */
+  /// Sends the next arrivals to live streams; returns whether there may be more. After an exception
+  /// the feed must be discarded, since it may have skipped an arrival.
   boolean advance() {
     int count =
         ArrivalLog.after(
@@ -318,7 +304,7 @@ final class EventFeed {
     return all;
   }
 
-  /** Returns the subscribers who share an accepted group with a user. */
+  /// Returns the subscribers who share an accepted group with a user.
   private Set<Subscriber> coMembers(Address user) {
     Set<Subscriber> found = new HashSet<>();
     Set<Hash> groups = partners.tryTake(1, clock.getAsLong()) ? chats.groups(user) : Set.of();
@@ -334,7 +320,7 @@ final class EventFeed {
     return found;
   }
 
-  /** The subscribers who have a dialog with a user. */
+  /// The subscribers who have a dialog with a user.
   private Set<Subscriber> partners(Address user) {
     Set<Subscriber> found = new HashSet<>();
     for (byte list : new byte[] {InboxKeys.DIALOGS, InboxKeys.REQUESTS}) {

@@ -39,7 +39,7 @@ import org.rocksdb.RocksIterator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Builds the event for an arrival from the stored record. */
+/// Builds the event for an arrival from the stored record.
 final class EventReads {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventReads.class);
@@ -60,7 +60,7 @@ final class EventReads {
     chats = new InboxChats(database);
   }
 
-  /** Creates a subscriber with the groups whose events the user currently receives. */
+  /// Creates a subscriber with the groups whose events the user currently receives.
   Subscriber subscriber(Address user) {
     Set<Hash> followed = chats.groups(user);
     if (roster.statusOf(user).isPerson()) {
@@ -69,12 +69,10 @@ final class EventReads {
     return new Subscriber(user, followed);
   }
 
-  /**
-   * The event of an arrival, without the receiver's role. Null if the record has expired, was
-   * replaced by a later one, is not visible to members, or cannot be decoded.
-   *
-   * @throws StoreException if the storage fails, since a later attempt may succeed
-   */
+  /// The event of an arrival, without the receiver's role. Null if the record has expired, was
+  /// replaced by a later one, is not visible to members, or cannot be decoded.
+  ///
+  /// @throws StoreException if the storage fails, since a later attempt may succeed
   @Nullable Event event(Arrival arrival) {
     try {
       return load(arrival);
@@ -111,11 +109,9 @@ final class EventReads {
     };
   }
 
-  /**
-   * The event for one user, null if that user gets none.
-   *
-   * @param coMembers the user's co-members by groups
-   */
+  /// The event for one user, null if that user gets none.
+  ///
+  /// @param coMembers the user's co-members by groups
   @Nullable Event event(Arrival arrival, Subscriber subscriber, Set<Address> coMembers) {
     Event event = event(arrival);
     boolean isOfCoMember =
@@ -127,7 +123,7 @@ final class EventReads {
     return subscriber.recordDeliveryIfNew(event, role) ? withRole(event, role) : null;
   }
 
-  /** Selects the recipients of an event among the subscribers found by the tags of its arrival. */
+  /// Selects the recipients of an event among the subscribers found by the tags of its arrival.
   Predicate<Subscriber> recipients(Event event, Arrival arrival) {
     if (event.record() instanceof Identity identity
         && roster.statusOf(identity.author()) == RosterStatus.WAITING) {
@@ -169,7 +165,7 @@ final class EventReads {
     };
   }
 
-  /** The user's current role in the group of an op; null for non-members and for other events. */
+  /// The user's current role in the group of an op; null for non-members and for other events.
   @Nullable Role roleOf(Event event, Subscriber subscriber) {
     return event.record() instanceof MemberOp op ? groups.role(op.chat(), subscriber.user()) : null;
   }
@@ -247,10 +243,8 @@ final class EventReads {
         : null;
   }
 
-  /**
-   * Whether a key's identity is broadcast to the network. Strangers are excluded, since a hostile
-   * node could flood them; users who await approval are included, since admins need their names.
-   */
+  /// Whether a key's identity is broadcast to the network. Strangers are excluded, since a hostile
+  /// node could flood them; users who await approval are included, since admins need their names.
   private boolean isInNetwork(Address key) {
     RosterStatus rosterStatus = roster.statusOf(key);
     return roster.id() == null

@@ -21,10 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Handles {@link EventQuery} and sends live events, on one worker thread. The feed exists only
- * while there are listeners, so that a node without streams needs no memory for it.
- */
+/// Handles [EventQuery] and sends live events, on one worker thread. The feed exists only while
+/// there are listeners, so that a node without streams needs no memory for it.
 public final class EventVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventVerticle.class);
@@ -85,16 +83,14 @@ public final class EventVerticle extends VerticleBase {
     }
   }
 
-  /**
-   * Records a sibling's position. The feed catches up first, since the position is valid only for
-   * later cursors.
-   */
+  /// Records a sibling's position. The feed catches up first, since the position is valid only for
+  /// later cursors.
   private void confirm(EventQuery.Confirm confirm) {
     catchUp();
     cursors.confirm(confirm.peerId(), confirm.cursor());
   }
 
-  /** Sends all new arrivals to live streams. A failure resets the feed, as in {@link #advance}. */
+  /// Sends all new arrivals to live streams. A failure resets the feed, as in [#advance].
   private void catchUp() {
     try {
       while (feed != null && feed.advance()) {}
@@ -167,7 +163,7 @@ public final class EventVerticle extends VerticleBase {
     return feed;
   }
 
-  /** Advances the feed one chunk at a time, so that requests are answered in between. */
+  /// Advances the feed one chunk at a time, so that requests are answered in between.
   private void advance() {
     if (advancing || feed == null) {
       return;

@@ -12,25 +12,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * An HTTP event loop that receives live events for its streams. It may be slower than the writer,
- * so the amount of unacknowledged data is limited.
- */
+/// An HTTP event loop that receives live events for its streams. It may be slower than the writer,
+/// so the amount of unacknowledged data is limited.
 final class Listener {
 
   static final long MAX_UNANSWERED_BYTES = 32 << 20;
 
-  /** The size at which a message is sent, so that it does not block the event loop for long. */
+  /// The size at which a message is sent, so that it does not block the event loop for long.
   private static final long MAX_MESSAGE_BYTES = 1 << 20;
 
-  /** The approximate size of an event without text. */
+  /// The approximate size of an event without text.
   private static final int EVENT_BYTES = 512;
 
   private static final int STREAM_BYTES = 8;
 
   interface Wire {
 
-    /** Completes when the listener has responded, or the request has failed. */
+    /// Completes when the listener has responded, or the request has failed.
     Future<?> send(String listener, LiveEvents events);
   }
 
@@ -45,9 +43,7 @@ final class Listener {
   private long sent;
   private long lastSeenAt;
 
-  /**
-   * @param session a random number
-   */
+  /// @param session a random number
   Listener(Wire wire, String address, long session) {
     this.wire = wire;
     this.address = address;
@@ -58,12 +54,12 @@ final class Listener {
     return session;
   }
 
-  /** Returns the sequence number of the last message to this listener, 0 for none. */
+  /// Returns the sequence number of the last message to this listener, 0 for none.
   long sent() {
     return sent;
   }
 
-  /** Returns the subscribers of this listener's live streams, by stream number. */
+  /// Returns the subscribers of this listener's live streams, by stream number.
   Map<Long, Subscriber> streams() {
     return streams;
   }
@@ -76,7 +72,7 @@ final class Listener {
     return lastSeenAt < time;
   }
 
-  /** Adds an event to the next message. */
+  /// Adds an event to the next message.
   void add(Delivery delivery) {
     collected.add(delivery);
     collectedBytes +=
@@ -86,7 +82,7 @@ final class Listener {
     }
   }
 
-  /** Sends a signal, unless the listener is behind: signals must never cause events to be lost. */
+  /// Sends a signal, unless the listener is behind: signals must never cause events to be lost.
   void send(Signal signal, List<Long> numbers) {
     if (unansweredBytes < MAX_MESSAGE_BYTES && !overloaded) {
       long bytes = EVENT_BYTES + (long) STREAM_BYTES * numbers.size();
@@ -94,18 +90,18 @@ final class Listener {
     }
   }
 
-  /** Tells the listener that the feed has closed one of its streams. */
+  /// Tells the listener that the feed has closed one of its streams.
   void evicted(long stream) {
     send();
     wire.send(address, new LiveEvents(++sent, List.of(), List.of(stream)));
   }
 
-  /** The approximate memory of an event. */
+  /// The approximate memory of an event.
   static long bytes(Event event) {
     return (long) EVENT_BYTES + event.record().contentBytes();
   }
 
-  /** Sends the collected events, or drops them if too much data is unacknowledged. */
+  /// Sends the collected events, or drops them if too much data is unacknowledged.
   void send() {
     if (collected.isEmpty()) {
       return;
@@ -134,7 +130,7 @@ final class Listener {
     }
   }
 
-  /** Whether events were dropped, so that the listener has to read all its streams again. */
+  /// Whether events were dropped, so that the listener has to read all its streams again.
   boolean isOverloaded() {
     return overloaded;
   }

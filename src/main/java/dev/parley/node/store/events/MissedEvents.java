@@ -15,21 +15,19 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the events that a stream has missed since its cursor, page by page. */
+/// Reads the events that a stream has missed since its cursor, page by page.
 final class MissedEvents {
 
-  /** The maximum number of missed arrivals to replay. Beyond it, the client must resync. */
+  /// The maximum number of missed arrivals to replay. Beyond it, the client must resync.
   static final int MAX_MISSED = 1 << 17;
 
-  /** The maximum number of arrivals to read for a page, since some no longer produce an event. */
+  /// The maximum number of arrivals to read for a page, since some no longer produce an event.
   private static final int MAX_ARRIVALS_PER_PAGE = 1_000;
 
-  /**
-   * A page of events.
-   *
-   * @param last the last arrival that was looked at
-   * @param complete whether the stream has caught up
-   */
+  /// A page of events.
+  ///
+  /// @param last the last arrival that was looked at
+  /// @param complete whether the stream has caught up
   record Page(List<Event> events, @Nullable Arrival last, boolean complete) {}
 
   private final Database database;
@@ -44,11 +42,9 @@ final class MissedEvents {
     chats = new InboxChats(database);
   }
 
-  /**
-   * The first events after an arrival, null if there are too many.
-   *
-   * @param coMembers the co-members whose identities the subscriber may have missed
-   */
+  /// The first events after an arrival, null if there are too many.
+  ///
+  /// @param coMembers the co-members whose identities the subscriber may have missed
   @Nullable Page after(
       long number, Subscriber subscriber, Set<Address> coMembers, int maxMissed, int maxBytes) {
     long[] missed = find(number, subscriber, coMembers);
@@ -77,10 +73,8 @@ final class MissedEvents {
     return new Page(events, last, true);
   }
 
-  /**
-   * The numbers of arrivals that may concern a user, in order; null if there are too many. An
-   * arrival that matches two tags appears twice.
-   */
+  /// The numbers of arrivals that may concern a user, in order; null if there are too many. An
+  /// arrival that matches two tags appears twice.
   private long @Nullable [] find(long after, Subscriber subscriber, Set<Address> coMembers) {
     Numbers found = new Numbers();
     index.find(Tag.user(subscriber.user()), after, MAX_MISSED + 1, found::add);

@@ -11,10 +11,8 @@ import dev.parley.protocol.clock.HybridClock;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/**
- * Samples of the arrival log's tail over the last minute. Sync excludes the newest records, so it
- * can confirm only a position that is some seconds old.
- */
+/// Samples of the arrival log's tail over the last minute. Sync excludes the newest records, so it
+/// can confirm only a position that is some seconds old.
 final class RecentPositions {
 
   static final long SAMPLE_MS = 1_000;
@@ -24,7 +22,7 @@ final class RecentPositions {
   private final EventCursors cursors;
   private final HybridClock clock;
 
-  /** The samples, newest first. */
+  /// The samples, newest first.
   private final Deque<EventQuery.Position> samples = new ArrayDeque<>();
 
   RecentPositions(Database database, EventCursors cursors, HybridClock clock) {
@@ -48,7 +46,7 @@ final class RecentPositions {
     }
   }
 
-  /** The newest position up to which all HLC timestamps are older than this. */
+  /// The newest position up to which all HLC timestamps are older than this.
   EventQuery.Position olderThan(long ageMs) {
     long limitMs = clock.nowMs() - ageMs;
     return samples.stream()

@@ -13,10 +13,8 @@ import dev.parley.protocol.membership.Group;
 import dev.parley.protocol.signal.Signal;
 import dev.parley.protocol.signal.SignalGate;
 
-/**
- * Authorizes and throttles typing signals: only users who may write to a chat can signal there. Not
- * thread-safe.
- */
+/// Authorizes and throttles typing signals: only users who may write to a chat can signal there.
+/// Not thread-safe.
 final class SignalRules {
 
   private final GroupRows groups;
@@ -28,9 +26,7 @@ final class SignalRules {
     roster = new RosterRows(database);
   }
 
-  /**
-   * Returns false if a typing signal is throttled. Throws if its author may not post in the chat.
-   */
+  /// Returns false if a typing signal is throttled. Throws if its author may not post in the chat.
   boolean admit(Signal signal) {
     if (roster.id() != null && !roster.statusOf(signal.author()).isPerson()) {
       throw new RefusedQuery(Refusal.NOT_MEMBER, "the author is not in this network");

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A user who receives events. */
+/// A user who receives events.
 final class Subscriber {
 
-  /** A live stream, with the number that its listener gave it. */
+  /// A live stream, with the number that its listener gave it.
   record Stream(Listener listener, long number) {}
 
   private final Address user;
@@ -23,9 +23,7 @@ final class Subscriber {
   private long lastHlc;
   private @Nullable Role lastRole;
 
-  /**
-   * @param groups the groups of which the user is a member, and the roster
-   */
+  /// @param groups the groups of which the user is a member, and the roster
   Subscriber(Address user, Set<Hash> groups) {
     this.user = user;
     this.groups = groups;
@@ -43,11 +41,9 @@ final class Subscriber {
     return streams;
   }
 
-  /**
-   * Remembers the last op delivered, to filter duplicates.
-   *
-   * @return false if the user has just received the same op with the same role
-   */
+  /// Remembers the last op delivered, to filter duplicates.
+  ///
+  /// @return false if the user has just received the same op with the same role
   boolean recordDeliveryIfNew(Event event, @Nullable Role role) {
     if (!(event.record() instanceof MemberOp op)) {
       return true;

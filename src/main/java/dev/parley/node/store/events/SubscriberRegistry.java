@@ -21,13 +21,12 @@ import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The registry of live streams, indexed by listener, by user and by tag. */
+/// The registry of live streams, indexed by listener, by user and by tag.
 final class SubscriberRegistry {
 
-  /**
-   * The limit on the groups of all subscribers together: one per 1 000 bytes of heap. Above it, the
-   * subscriber with the most groups is evicted, so that a few users cannot lock out all others.
-   */
+  /// The limit on the groups of all subscribers together: one per 1 000 bytes of heap. Above it,
+  /// the subscriber with the most groups is evicted, so that a few users cannot lock out all
+  /// others.
   static final long MAX_MEMBERSHIPS = Runtime.getRuntime().maxMemory() / 1_000;
 
   private final Listener.Wire wire;
@@ -36,7 +35,7 @@ final class SubscriberRegistry {
   private final Map<String, Listener> listeners = new HashMap<>();
   private final Map<Address, Subscriber> users = new HashMap<>();
 
-  /** Subscribers with a reference count, since several groups of a user may have the same tag. */
+  /// Subscribers with a reference count, since several groups of a user may have the same tag.
   private final Map<Long, Map<Subscriber, Integer>> byTag = new HashMap<>();
 
   private long memberships;
@@ -47,7 +46,7 @@ final class SubscriberRegistry {
     this.maxMemberships = maxMemberships;
   }
 
-  /** Returns the listener that sent a request, creating it if necessary, and marks it as alive. */
+  /// Returns the listener that sent a request, creating it if necessary, and marks it as alive.
   Listener touchListener(String address, long now) {
     Listener listener =
         listeners.computeIfAbsent(address, _ -> new Listener(wire, address, random.nextLong()));
@@ -59,7 +58,7 @@ final class SubscriberRegistry {
     return !listeners.isEmpty();
   }
 
-  /** Removes the listeners that have sent no request since {@code time}. */
+  /// Removes the listeners that have sent no request since `time`.
   void forgetSilent(long time) {
     List<Listener> silent =
         listeners.values().stream().filter(listener -> listener.isSilentSince(time)).toList();
@@ -67,12 +66,12 @@ final class SubscriberRegistry {
     listeners.values().removeAll(silent);
   }
 
-  /** Looks up a user who has live streams. */
+  /// Looks up a user who has live streams.
   @Nullable Subscriber user(Address user) {
     return users.get(user);
   }
 
-  /** The subscribers that an arrival with this tag may concern. */
+  /// The subscribers that an arrival with this tag may concern.
   Set<Subscriber> find(long tag) {
     return byTag.getOrDefault(tag, Map.of()).keySet();
   }
@@ -91,7 +90,7 @@ final class SubscriberRegistry {
     known.streams().add(new Stream(listener, number));
   }
 
-  /** Evicts subscribers with more groups than a new one has. Throws if that is not enough. */
+  /// Evicts subscribers with more groups than a new one has. Throws if that is not enough.
   private void makeRoom(int groups) {
     while (memberships + groups > maxMemberships) {
       Subscriber largest =
@@ -108,7 +107,7 @@ final class SubscriberRegistry {
     }
   }
 
-  /** Removes a live stream if there is one with this number. */
+  /// Removes a live stream if there is one with this number.
   void close(Listener listener, long number) {
     Subscriber subscriber = listener.streams().remove(number);
     if (subscriber == null) {
@@ -127,7 +126,7 @@ final class SubscriberRegistry {
     List.copyOf(listener.streams().keySet()).forEach(number -> close(listener, number));
   }
 
-  /** Sets whether a user is a member of a group. */
+  /// Sets whether a user is a member of a group.
   void setMembership(Subscriber subscriber, Hash chat, boolean isMember) {
     if (isMember && subscriber.groups().add(chat)) {
       memberships++;
@@ -150,13 +149,13 @@ final class SubscriberRegistry {
     }
   }
 
-  /** Adds an event to the next message of each listener that serves one of the subscribers. */
+  /// Adds an event to the next message of each listener that serves one of the subscribers.
   void enqueue(Event event, Collection<Subscriber> subscribers) {
     streamsOf(subscribers)
         .forEach((listener, numbers) -> listener.add(new Delivery(event, numbers)));
   }
 
-  /** Sends a signal to the subscribers at once. */
+  /// Sends a signal to the subscribers at once.
   void send(Signal signal, Collection<Subscriber> subscribers) {
     streamsOf(subscribers).forEach((listener, numbers) -> listener.send(signal, numbers));
   }
@@ -171,7 +170,7 @@ final class SubscriberRegistry {
     return streams;
   }
 
-  /** Sends the collected events to their listeners. */
+  /// Sends the collected events to their listeners.
   void send() {
     // Enforce the membership limit, since subscribers may have joined groups.
     makeRoom(0);

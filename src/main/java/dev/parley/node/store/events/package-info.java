@@ -1,7 +1,5 @@
-/**
- * Derives each user's event feed from the arrival log, for live delivery and for replay from a
- * cursor.
- */
+/// Derives each user's event feed from the arrival log, for live delivery and for replay from a
+/// cursor.
 @NullMarked
 package dev.parley.node.store.events;
 

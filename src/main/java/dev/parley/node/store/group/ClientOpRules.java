@@ -15,7 +15,7 @@ import dev.parley.protocol.membership.LimitedAdd;
 import dev.parley.protocol.records.OpType;
 import org.jspecify.annotations.Nullable;
 
-/** Authorizes one op that a client submits to this node. Ops from peers are always stored. */
+/// Authorizes one op that a client submits to this node. Ops from peers are always stored.
 final class ClientOpRules {
 
   private final GroupRows rows;
@@ -32,10 +32,8 @@ final class ClientOpRules {
     this.op = op;
   }
 
-  /**
-   * @param undo whether the client deliberately undoes ops of other users
-   * @param isReplaying whether the rows do not reflect all stored ops yet
-   */
+  /// @param undo whether the client deliberately undoes ops of other users
+  /// @param isReplaying whether the rows do not reflect all stored ops yet
   Verdict authorize(boolean undo, boolean isReplaying) {
     LimitedAdd limitedRole = limitedRoleOfAuthor();
     return checkReservedForNodes()
@@ -48,7 +46,7 @@ final class ClientOpRules {
         .and(() -> rejectIf(limitedRole != null && isReplaying, Refusal.GROUP_BUSY));
   }
 
-  /** Returns the Add as invitation or node under which the author acts; null for a person. */
+  /// Returns the Add as invitation or node under which the author acts; null for a person.
   private @Nullable LimitedAdd limitedRoleOfAuthor() {
     LimitedAdd add = LimitedPermissions.referencedAdd(rows, chat, op);
     if (add == null) {

@@ -21,38 +21,34 @@ import java.util.Map;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/**
- * Collects the arrivals that a change of a group causes, to write them atomically with the change.
- * They cover the ops listed for clients, the users whose role changed, and the messages that
- * arrived before the op that allows their author to write.
- */
+/// Collects the arrivals that a change of a group causes, to write them atomically with the change.
+/// They cover the ops listed for clients, the users whose role changed, and the messages that
+/// arrived before the op that allows their author to write.
 final class GroupArrivals {
 
-  /** How many of the group's newest messages are searched for ones that have become visible. */
+  /// How many of the group's newest messages are searched for ones that have become visible.
   private static final int MAX_EARLY = 256;
 
   private record Change(MemberRow before, MemberRow now) {}
 
   private final Map<Address, Change> members = new LinkedHashMap<>();
 
-  /** The listed ops with their targets. */
+  /// The listed ops with their targets.
   private final Map<Hash, Address> ops = new LinkedHashMap<>();
 
   void member(Address user, MemberRow before, MemberRow now) {
     members.put(user, new Change(before, now));
   }
 
-  /** Adds an op that is listed for clients. */
+  /// Adds an op that is listed for clients.
   void listed(Hash op, Address target) {
     ops.put(op, target);
   }
 
-  /**
-   * Adds the arrivals to a batch, before the rows of the members change.
-   *
-   * @param cause the op to report to users whose role changed but who are not the target of a
-   *     listed op
-   */
+  /// Adds the arrivals to a batch, before the rows of the members change.
+  ///
+  /// @param cause the op to report to users whose role changed but who are not the target of a
+  ///   listed op
   void addTo(Batch batch, Database database, Hash chat, Group group, Hash cause)
       throws RocksDBException {
     // A removed member gets the removal event first, and no later events of the group.
@@ -70,7 +66,7 @@ final class GroupArrivals {
     }
   }
 
-  /** Notifies users whose role changed as a side effect of ops about other users. */
+  /// Notifies users whose role changed as a side effect of ops about other users.
   private void notifyRoleChanges(Batch batch, Hash cause, boolean areMembers)
       throws RocksDBException {
     for (Map.Entry<Address, Change> member : members.entrySet()) {
@@ -82,7 +78,7 @@ final class GroupArrivals {
     }
   }
 
-  /** The messages that this change makes visible, oldest first. */
+  /// The messages that this change makes visible, oldest first.
   private List<Hash> newlyVisibleMessages(Database database, Hash chat, Group group) {
     List<Hash> early = new ArrayList<>();
     byte[] keyPrefix = MessageKeys.group(chat);

@@ -31,7 +31,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/** Buffers the changes that one op makes to a group, and writes them only when all are known. */
+/// Buffers the changes that one op makes to a group, and writes them only when all are known.
 final class GroupChange {
 
   private final Database database;
@@ -56,7 +56,7 @@ final class GroupChange {
     this.chat = chat;
   }
 
-  /** A user's membership with the changes so far; null if it has too many grants for a row. */
+  /// A user's membership with the changes so far; null if it has too many grants for a row.
   @Nullable Membership membership(Address user) {
     return members.containsKey(user) ? members.get(user) : rows.member(chat, user).membership();
   }
@@ -77,21 +77,18 @@ final class GroupChange {
     others.put(Bytes.of(GroupKeys.opPosition(chat, op)), opPosition.encode());
   }
 
-  /** Lists an op for clients, after those that were listed before. */
+  /// Lists an op for clients, after those that were listed before.
   void list(GroupOp op) {
     listed.put(op.id(), op.target());
   }
 
-  /**
-   * Records immediately that an op waits for a missing ancestor; these rows depend on nothing else.
-   */
+  /// Records immediately that an op waits for a missing ancestor; these rows depend on nothing
+  /// else.
   void recordMissingAncestor(Hash op, Hash missing) throws RocksDBException {
     replace(Map.of(), GroupRows.rowsOfWaiting(chat, op, missing));
   }
 
-  /**
-   * @param group the group's new row, but with the old number of members
-   */
+  /// @param group the group's new row, but with the old number of members
   void write(GroupRow group, Hash cause) throws RocksDBException {
     GroupArrivals arrivals = new GroupArrivals();
     DeferredMessages.Release release =
@@ -135,7 +132,7 @@ final class GroupChange {
     hasMoreToRelease = release.isFull();
   }
 
-  /** Whether the written change may have authorized more deferred messages than it has released. */
+  /// Whether the written change may have authorized more deferred messages than it has released.
   boolean hasMoreToRelease() {
     return hasMoreToRelease;
   }

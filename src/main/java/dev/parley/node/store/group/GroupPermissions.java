@@ -27,16 +27,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Authorizes a membership op that a member or admin submits to this node. The op is accepted only
- * if it has the effect that the client expects. Ops from peers are always stored.
- */
+/// Authorizes a membership op that a member or admin submits to this node. The op is accepted only
+/// if it has the effect that the client expects. Ops from peers are always stored.
 final class GroupPermissions {
 
-  /**
-   * The maximum number of missing ancestors that a rejection lists. A chain of ops in one request
-   * can reference that many.
-   */
+  /// The maximum number of missing ancestors that a rejection lists. A chain of ops in one request
+  /// can reference that many.
   private static final int MAX_UNSEEN = 1_400;
 
   private final GroupRows rows;
@@ -45,18 +41,16 @@ final class GroupPermissions {
   private final boolean undo;
   private final boolean isReplaying;
 
-  /** Limited ops, not yet referenced by any admin, that the op must descend from but does not. */
+  /// Limited ops, not yet referenced by any admin, that the op must descend from but does not.
   private final Set<Hash> unreferenced = new LinkedHashSet<>();
 
   private boolean lacksCovered;
 
-  /** The op's ancestors. Null if unknown; the op is then assumed to descend from all others. */
+  /// The op's ancestors. Null if unknown; the op is then assumed to descend from all others.
   private @Nullable OpAncestors ancestors;
 
-  /**
-   * @param undo whether the client deliberately undoes ops of other users
-   * @param isReplaying whether the rows do not reflect all stored ops yet
-   */
+  /// @param undo whether the client deliberately undoes ops of other users
+  /// @param isReplaying whether the rows do not reflect all stored ops yet
   GroupPermissions(GroupRows rows, Hash chat, GroupOp op, boolean undo, boolean isReplaying) {
     this.rows = rows;
     this.chat = chat;
@@ -104,10 +98,8 @@ final class GroupPermissions {
     return checkEffectOnTarget(author, rows.member(chat, op.target()));
   }
 
-  /**
-   * Loads the op's ancestors. Returns false if some are missing, or if the op is too far behind the
-   * heads.
-   */
+  /// Loads the op's ancestors. Returns false if some are missing, or if the op is too far behind
+  /// the heads.
   private boolean loadAncestors(GroupRow group, boolean mayLag) {
     OpAncestors found = new OpAncestors(rows, chat, group.heads(), op.prev());
     if (found.missing() != null) {
@@ -166,12 +158,12 @@ final class GroupPermissions {
     return lacksCovered || !unreferenced.isEmpty() ? missingAncestors() : accepted();
   }
 
-  /** An undo may still remove somebody who is no longer a member. */
+  /// An undo may still remove somebody who is no longer a member.
   private boolean hasNothingToRemove(MemberRow target) {
     return op.role().isLimited() ? !hasLimitedRoleToRemove() : !target.isMember() && !undo;
   }
 
-  /** Whether the op could outrank or invalidate ops that the client has not seen. */
+  /// Whether the op could outrank or invalidate ops that the client has not seen.
   private boolean needsAllHeads(MemberRow target) {
     boolean revokesAdmin = op.isRevoking() && target.isAdmin() && !op.isLockOut();
     boolean changesTerms = op.type() == OpType.CONFIGURE && !op.terms().isEmpty();
@@ -182,7 +174,7 @@ final class GroupPermissions {
     return ancestors != null && !requireNonNull(ancestors.unseen()).isEmpty();
   }
 
-  /** Returns the target's open grants that the op revokes. */
+  /// Returns the target's open grants that the op revokes.
   private List<Grant> revokedGrants(MemberRow target, boolean undoesAdmin) {
     return open(target.membership()).stream()
         .filter(op::canRevoke)
@@ -195,11 +187,9 @@ final class GroupPermissions {
     return new Verdict.MissingAncestors(List.copyOf(unreferenced));
   }
 
-  /**
-   * Whether an undo need not reference a grant, because it comes from a link or an admin whose own
-   * Add is not an ancestor of the op. The target may have created these, and referencing them would
-   * keep all its earlier ops authorized.
-   */
+  /// Whether an undo need not reference a grant, because it comes from a link or an admin whose own
+  /// Add is not an ancestor of the op. The target may have created these, and referencing them
+  /// would keep all its earlier ops authorized.
   private boolean hasUnseenGrantor(Grant grant) {
     Membership giver = rows.member(chat, grant.by()).membership();
     return giver == null
@@ -211,9 +201,8 @@ final class GroupPermissions {
     return rows.limited(chat, op.target()).anyMatch(add -> add.isRemovedBy(op) && !add.ended());
   }
 
-  /**
-   * Whether the op can terminate an admin grant of its target, even if the target has stepped down.
-   */
+  /// Whether the op can terminate an admin grant of its target, even if the target has stepped
+  /// down.
   private boolean outranks(Seniority authority, MemberRow target) {
     // Assume seniority if the target's grants overflow its row, or an admin could evade removal
     // with many Adds.
@@ -225,10 +214,8 @@ final class GroupPermissions {
                     && isSeen(grant.seniority().op()));
   }
 
-  /**
-   * Requires the op to descend from the target's joins by a link. Needed if the target's grants
-   * overflow its row, which then does not record how it joined.
-   */
+  /// Requires the op to descend from the target's joins by a link. Needed if the target's grants
+  /// overflow its row, which then does not record how it joined.
   private void requireJoins(Address link) {
     for (LimitedAdd add : rows.limited(chat, link).limit(MAX_UNSEEN).toList()) {
       rows.addedBy(chat, add.id())
@@ -238,10 +225,8 @@ final class GroupPermissions {
     }
   }
 
-  /**
-   * Requires the op to descend from the invitations and nodes that it terminates, and from their
-   * adds.
-   */
+  /// Requires the op to descend from the invitations and nodes that it terminates, and from their
+  /// adds.
   private void requireTerminatedAdds() {
     if (undo) {
       rows.limited(chat, op.target())
@@ -264,7 +249,7 @@ final class GroupPermissions {
     }
   }
 
-  /** Records an op as missing, unless the checked op descends from it. */
+  /// Records an op as missing, unless the checked op descends from it.
   private void requireAncestor(Hash id) {
     if (isSeen(id)) {
       return;

@@ -40,18 +40,15 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/**
- * Recomputes a group from its ops, and finds the stored rows that differ from the result. It only
- * reads, so it can run on any thread as long as nobody changes these rows.
- */
+/// Recomputes a group from its ops, and finds the stored rows that differ from the result. It only
+/// reads, so it can run on any thread as long as nobody changes these rows.
 public final class GroupReplay {
 
-  /** A row that is to be written, or deleted if the value is null. */
+  /// A row that is to be written, or deleted if the value is null.
   public record Change(Column column, byte[] key, byte @Nullable [] value) {
 
-    /**
-     * Whether the row only records an op's missing ancestor, which depends on the order of arrival.
-     */
+    /// Whether the row only records an op's missing ancestor, which depends on the order of
+    /// arrival.
     public boolean isAboutWaiting() {
       return column == Column.MEMBERS
           && (key[GroupKeys.FORM] == GroupKeys.WAITING || key[GroupKeys.FORM] == GroupKeys.BLOCKED);
@@ -66,7 +63,7 @@ public final class GroupReplay {
     }
   }
 
-  /** The memory of a change, without the bytes of its key. */
+  /// The memory of a change, without the bytes of its key.
   private static final int CHANGE_BYTES = 56;
 
   private final Database database;
@@ -77,13 +74,13 @@ public final class GroupReplay {
   private final TreeMap<Bytes, byte[]> wanted = new TreeMap<>();
   private final List<Change> changes = new ArrayList<>();
 
-  /** The ops that clients get and that have no number yet: the trunk, oldest first, then leaves. */
+  /// The ops that clients get and that have no number yet: the trunk, oldest first, then leaves.
   private final Set<Hash> unlisted = new LinkedHashSet<>();
 
-  /** The leaves that have an effect and are outside the trunk. */
+  /// The leaves that have an effect and are outside the trunk.
   private final Set<Hash> outside = new HashSet<>();
 
-  /** The memory that is left for deletions. An undo can make any number of rows obsolete. */
+  /// The memory that is left for deletions. An undo can make any number of rows obsolete.
   private long deletionBytes;
 
   private GroupReplay(Database database, Hash chat, long maxBytes) {
@@ -97,13 +94,11 @@ public final class GroupReplay {
     this.state = loaded.state();
   }
 
-  /**
-   * The rows to change. If not all deletions fit in memory, the last change is a row of {@link
-   * Column#REPLAYS}: the group needs another replay.
-   *
-   * @throws GroupTooLarge if the authorized ops do not fit. Only an admin, or the holder of a link
-   *     that is not revoked, can create that many
-   */
+  /// The rows to change. If not all deletions fit in memory, the last change is a row of
+  /// [Column#REPLAYS]: the group needs another replay.
+  ///
+  /// @throws GroupTooLarge if the authorized ops do not fit. Only an admin, or the holder of a link
+  ///   that is not revoked, can create that many
   public static List<Change> of(Database database, Hash chat) {
     return of(database, chat, database.options().maxReplayBytes());
   }
@@ -176,7 +171,7 @@ public final class GroupReplay {
     unlisted.add(op);
   }
 
-  /** Marks each potentially authorized op with a missing ancestor as waiting for that ancestor. */
+  /// Marks each potentially authorized op with a missing ancestor as waiting for that ancestor.
   private void deriveWaiting() {
     Map<Hash, GroupOp> waiting = new HashMap<>();
     graph.waiting().forEach(op -> waiting.put(op.id(), op));
@@ -245,10 +240,8 @@ public final class GroupReplay {
     }
   }
 
-  /**
-   * Whether a stored row must be deleted. A row that is already correct is dropped from the pending
-   * writes.
-   */
+  /// Whether a stored row must be deleted. A row that is already correct is dropped from the
+  /// pending writes.
   private boolean isObsolete(byte[] key, byte[] value) {
     if (key[GroupKeys.FORM] == GroupKeys.LISTED) {
       return !unlisted.remove(Hash.of(value));
@@ -273,10 +266,8 @@ public final class GroupReplay {
         hasMoreHeads || hasAdminLeftOutsideTrunk());
   }
 
-  /**
-   * Whether an admin has left by an op outside the trunk. That admin keeps authority, since no head
-   * descends from the leave.
-   */
+  /// Whether an admin has left by an op outside the trunk. That admin keeps authority, since no
+  /// head descends from the leave.
   private boolean hasAdminLeftOutsideTrunk() {
     return state.users().values().stream()
         .flatMap(membership -> membership.grants().stream())
@@ -284,7 +275,7 @@ public final class GroupReplay {
         .anyMatch(grant -> outside.contains(state.revokers().get(grant.seniority().op())));
   }
 
-  /** If there are too many heads, chooses those of the most senior authors, deepest first. */
+  /// If there are too many heads, chooses those of the most senior authors, deepest first.
   private List<Hash> chooseHeads(Set<Hash> heads) {
     record Head(Seniority author, Seniority seniority) {}
     List<Head> all = new ArrayList<>();

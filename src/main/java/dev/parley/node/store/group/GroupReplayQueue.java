@@ -22,11 +22,9 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Schedules replays of groups on background threads; it runs on the writer's context. Anybody can
- * create a group whose replay is slow. So after a replay, the group has a cooldown of ten times the
- * replay's duration. Slow groups share one thread, which also pauses during the cooldown.
- */
+/// Schedules replays of groups on background threads; it runs on the writer's context. Anybody can
+/// create a group whose replay is slow. So after a replay, the group has a cooldown of ten times
+/// the replay's duration. Slow groups share one thread, which also pauses during the cooldown.
 public final class GroupReplayQueue {
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupReplayQueue.class);
@@ -34,16 +32,14 @@ public final class GroupReplayQueue {
   private static final long SLOW_MS = 100;
   private static final int COOLDOWN_FACTOR = 10;
 
-  /**
-   * The maximum number of rows to write in one turn of the writer, so that other records are not
-   * delayed.
-   */
+  /// The maximum number of rows to write in one turn of the writer, so that other records are not
+  /// delayed.
   private static final int ROWS_PER_BATCH = 1_000;
 
   private static final long RETRY_MS = 60_000;
   private static final int MAX_KNOWN_SLOW = 10_000;
 
-  /** How many frozen groups the warning names. */
+  /// How many frozen groups the warning names.
   private static final int NAMED_GROUPS = 3;
 
   private final Vertx vertx;
@@ -54,24 +50,20 @@ public final class GroupReplayQueue {
   private final Lane quick;
   private final Lane slow;
 
-  /**
-   * A dedicated replay thread for the roster, so that no group can delay a removal from the
-   * network.
-   */
+  /// A dedicated replay thread for the roster, so that no group can delay a removal from the
+  /// network.
   private final Lane roster;
 
-  /** The slow groups that were replayed lately. */
+  /// The slow groups that were replayed lately.
   private final Map<Hash, Boolean> knownSlow = new BoundedMap<>(MAX_KNOWN_SLOW);
 
-  /** The groups in their cooldown, and whether each needs another replay. */
+  /// The groups in their cooldown, and whether each needs another replay.
   private final Map<Hash, Boolean> coolingDown = new HashMap<>();
 
   private boolean stopped;
 
-  /**
-   * @param name of the threads
-   * @param written is called when groups have changed
-   */
+  /// @param name of the threads
+  /// @param written is called when groups have changed
   public GroupReplayQueue(
       Vertx vertx,
       String name,
@@ -92,7 +84,7 @@ public final class GroupReplayQueue {
     roster = new Lane(name + ".roster", maxBytes);
   }
 
-  /** Queues the groups that the writer could not update incrementally. Call it after writes. */
+  /// Queues the groups that the writer could not update incrementally. Call it after writes.
   public void schedulePending() {
     for (Hash chat : groups.takeMarkedForReplay()) {
       if (coolingDown.computeIfPresent(chat, (_, _) -> true) == null) {
@@ -131,13 +123,13 @@ public final class GroupReplayQueue {
         mainAuthor);
   }
 
-  /** Stops all replays. Unfinished ones are repeated at the next start. */
+  /// Stops all replays. Unfinished ones are repeated at the next start.
   public Future<Void> stop() {
     stopped = true;
     return Future.join(quick.stop(), slow.stop(), roster.stop()).mapEmpty();
   }
 
-  /** Replays one group after the other on one thread. */
+  /// Replays one group after the other on one thread.
   private final class Lane {
 
     final WorkerExecutor threads;
@@ -157,7 +149,7 @@ public final class GroupReplayQueue {
       next();
     }
 
-    /** Interrupts the running replay and waits for it, so that it cannot read a closed database. */
+    /// Interrupts the running replay and waits for it, so that it cannot read a closed database.
     Future<Void> stop() {
       Thread interrupted = thread;
       if (interrupted != null) {

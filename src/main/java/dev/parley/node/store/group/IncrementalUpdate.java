@@ -27,28 +27,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/**
- * Updates the rows of a group incrementally for one new op, reading only the few rows that it
- * affects. This works for nearly all ops. It fails for an op that may invalidate ops which its
- * author had not seen, such as the removal of an admin who was active at the same time. Then the
- * group must be replayed.
- *
- * <p>The rules are those of {@link dev.parley.protocol.membership.GroupState}, for an op that no op
- * of the trunk names yet. Each method that returns a boolean returns false if the group must be
- * replayed.
- */
+/// Updates the rows of a group incrementally for one new op, reading only the few rows that it
+/// affects. This works for nearly all ops. It fails for an op that may invalidate ops which its
+/// author had not seen, such as the removal of an admin who was active at the same time. Then the
+/// group must be replayed.
+///
+/// The rules are those of [dev.parley.protocol.membership.GroupState], for an op that no op of the
+/// trunk names yet. Each method that returns a boolean returns false if the group must be replayed.
 final class IncrementalUpdate {
 
-  /**
-   * Bounds an incremental update: the maximum number of former admins that one op may terminate,
-   * and of leaves to inspect.
-   */
+  /// Bounds an incremental update: the maximum number of former admins that one op may terminate,
+  /// and of leaves to inspect.
   private static final int MAX_CHANGED = 64;
 
-  /**
-   * Bounds an incremental update: the maximum number of invitations that one op may terminate, and
-   * of limited ops that it may keep authorized.
-   */
+  /// Bounds an incremental update: the maximum number of invitations that one op may terminate, and
+  /// of limited ops that it may keep authorized.
   private static final int MAX_LIMITED = 10_000;
 
   private final GroupRows rows;
@@ -67,7 +60,7 @@ final class IncrementalUpdate {
     this.op = op;
   }
 
-  /** Updates the rows. If the group must be replayed, it changes none that matter. */
+  /// Updates the rows. If the group must be replayed, it changes none that matter.
   boolean run() throws RocksDBException {
     group = rows.row(chat);
     if (op.isCreate()) {
@@ -101,7 +94,7 @@ final class IncrementalUpdate {
     return isKnown || applyLeave();
   }
 
-  /** Whether the op has granted its target a role that may authorize stored ops of that key. */
+  /// Whether the op has granted its target a role that may authorize stored ops of that key.
   boolean mayAuthorizeStoredOps() {
     return empowers;
   }
@@ -121,7 +114,7 @@ final class IncrementalUpdate {
     return opPosition.seniority(op.id());
   }
 
-  /** Adds an authorized op to the trunk, gives its target the role, and writes all changes. */
+  /// Adds an authorized op to the trunk, gives its target the role, and writes all changes.
   private boolean applyAuthorized(GroupRow next, boolean isLimitedOp) throws RocksDBException {
     ChatKind kind = existingGroup().group().kind();
     LimitedAdd limited = LimitedAdd.of(op, kind, seniority(), opPosition.time());
@@ -150,7 +143,7 @@ final class IncrementalUpdate {
     return true;
   }
 
-  /** Whether an op that enters the trunk may change the effect of a leave that came before it. */
+  /// Whether an op that enters the trunk may change the effect of a leave that came before it.
   private boolean isNamedByLeave(GroupOp entering) {
     List<Address> leavers = rows.leaversNaming(chat, entering.id()).limit(MAX_CHANGED + 1).toList();
     return leavers.size() > MAX_CHANGED
@@ -159,7 +152,7 @@ final class IncrementalUpdate {
 
   // Ops of invitations and nodes.
 
-  /** Returns the Add of an invitation or node that authorizes the op. */
+  /// Returns the Add of an invitation or node that authorizes the op.
   private @Nullable LimitedAdd authorizingAdd(GroupOp it) {
     LimitedAdd add =
         it.prev().size() == 1 ? rows.limited(chat, it.author(), it.prev().getFirst()) : null;
@@ -179,7 +172,7 @@ final class IncrementalUpdate {
 
   // Unauthorized ops.
 
-  /** Applies an op outside the trunk. It has an effect only if its author gives up a role. */
+  /// Applies an op outside the trunk. It has an effect only if its author gives up a role.
   private boolean applyLeave() throws RocksDBException {
     if (!op.isGivingUp() || !rows.hasAdd(chat, op.author())) {
       return true;
@@ -233,7 +226,7 @@ final class IncrementalUpdate {
     return true;
   }
 
-  /** Records a request for account deletion, given a grant that the op is the first to revoke. */
+  /// Records a request for account deletion, given a grant that the op is the first to revoke.
   private void recordDeletion(Grant revoked) {
     if (!op.requestsDeletion() || existingGroup().group().kind() != ChatKind.NETWORK) {
       return;
@@ -251,7 +244,7 @@ final class IncrementalUpdate {
 
   // Ops of admins.
 
-  /** Whether the derived rows cannot decide if the op and its ancestors are authorized. */
+  /// Whether the derived rows cannot decide if the op and its ancestors are authorized.
   private boolean needsReplay(@Nullable Membership author) {
     if (author == null
         || existingGroup().needsReplay()
@@ -271,7 +264,7 @@ final class IncrementalUpdate {
         && (rows.member(chat, it.author()).mayHaveAuthority() || authorizingAdd(it) != null);
   }
 
-  /** Returns the oldest grant that authorizes the op; null if the op is unauthorized. */
+  /// Returns the oldest grant that authorizes the op; null if the op is unauthorized.
   private @Nullable Grant authorityOf(Membership author) {
     return author.grants().stream()
         .filter(grant -> grant.hasAuthority() && grant.isOpen() && isSeen(grant))
@@ -300,10 +293,8 @@ final class IncrementalUpdate {
     return applyAuthorized(next, false);
   }
 
-  /**
-   * Whether the op may invalidate an unseen op. The author of that op may lose admin authority
-   * because this op revokes it, or because that author gave it up and this op has seen that.
-   */
+  /// Whether the op may invalidate an unseen op. The author of that op may lose admin authority
+  /// because this op revokes it, or because that author gave it up and this op has seen that.
   private boolean mayInvalidateUnseen() {
     return requireNonNull(ancestors.unseen()).stream()
         .map(id -> requireNonNull(rows.op(chat, id)).author())
@@ -317,10 +308,8 @@ final class IncrementalUpdate {
         });
   }
 
-  /**
-   * Terminates the authority of junior admins who have left, which lasts until a more senior admin
-   * acts.
-   */
+  /// Terminates the authority of junior admins who have left, which lasts until a more senior admin
+  /// acts.
   private boolean terminateDepartedAdmins(Grant authority) {
     List<Address> left =
         rows.leftAfter(chat, authority.seniority()).limit(MAX_CHANGED + 1).toList();
@@ -382,7 +371,7 @@ final class IncrementalUpdate {
             grant -> isSeen(grant) || grant.until() < op.hlc() || rows.linkOf(chat, grant) == null);
   }
 
-  /** Whether the op may replace another one as the first that revokes an Add. */
+  /// Whether the op may replace another one as the first that revokes an Add.
   private boolean movesRevocation(long until) {
     return until != Grant.OPEN && opPosition.time() <= until;
   }

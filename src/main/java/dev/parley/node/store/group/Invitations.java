@@ -32,17 +32,15 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads invitations, and decides whether they are live. That depends on this node's clock. */
+/// Reads invitations, and decides whether they are live. That depends on this node's clock.
 public final class Invitations {
 
-  /** The maximum number of rows to skip for a page, which limits the work of a read. */
+  /// The maximum number of rows to skip for a page, which limits the work of a read.
   private static final int MAX_SKIPPED = 10_000;
 
-  /**
-   * An invitation's state.
-   *
-   * @param sinceMs when it entered this state; 0 if it is live
-   */
+  /// An invitation's state.
+  ///
+  /// @param sinceMs when it entered this state; 0 if it is live
   private record Status(State state, long sinceMs) {}
 
   private final GroupRows rows;
@@ -55,10 +53,8 @@ public final class Invitations {
     this.nowMs = nowMs;
   }
 
-  /**
-   * Returns the Adds that an admin's op terminates if it descends from them, possibly with
-   * duplicates.
-   */
+  /// Returns the Adds that an admin's op terminates if it descends from them, possibly with
+  /// duplicates.
   static Iterator<LimitedAdd> terminatedBy(GroupRows rows, Hash chat, GroupOp op) {
     if (op.type() != OpType.REMOVE && !op.isRevoking()) {
       return Collections.emptyIterator();
@@ -68,7 +64,7 @@ public final class Invitations {
         .iterator();
   }
 
-  /** Whether all members can compute the key of a link. Such a key must not end its link. */
+  /// Whether all members can compute the key of a link. Such a key must not end its link.
   static boolean isKeyKnownToMembers(
       GroupRows rows, RosterRows roster, Hash chat, LimitedAdd link) {
     return chat.equals(roster.id())
@@ -105,15 +101,13 @@ public final class Invitations {
     return add.group() == null ? new Status(State.LIVE, 0) : inGroup(add);
   }
 
-  /**
-   * Whether a link is a poster. A poster admits nobody without approval, so its expiry and uses are
-   * ignored.
-   */
+  /// Whether a link is a poster. A poster admits nobody without approval, so its expiry and uses
+  /// are ignored.
   private boolean isPoster(Hash chat, LimitedAdd add) {
     return !add.forNodes() && rows.needsApproval(chat, add.id());
   }
 
-  /** The status of a roster's invitation in the group that its link leads to. */
+  /// The status of a roster's invitation in the group that its link leads to.
   private Status inGroup(LimitedAdd add) {
     Group group = rows.group(requireNonNull(add.group()));
     LimitedAdd there =
@@ -132,7 +126,7 @@ public final class Invitations {
     return rows.limited(chat, key).anyMatch(add -> add.role() == Role.NODE && add.isOpen());
   }
 
-  /** The oldest live invitation with this key, or else the oldest. */
+  /// The oldest live invitation with this key, or else the oldest.
   @Nullable LimitedAdd best(Hash chat, Address key) {
     List<LimitedAdd> adds =
         rows.limited(chat, key)
@@ -146,7 +140,7 @@ public final class Invitations {
         .orElse(adds.isEmpty() ? null : adds.getFirst());
   }
 
-  /** Returns the creator of the invite link that granted a user's current role. */
+  /// Returns the creator of the invite link that granted a user's current role.
   public @Nullable Address creatorOfLink(Hash chat, MemberRow member) {
     Grant origin = member.membership() == null ? null : member.membership().origin();
     LimitedAdd link = origin == null ? null : rows.linkOf(chat, origin);
@@ -181,10 +175,8 @@ public final class Invitations {
     return new Invitation.Page(group.heads(), ownAdds(reader), page, null);
   }
 
-  /**
-   * Returns a member's oldest Adds, which suffice to prove the role; an op can reference only a few
-   * parents.
-   */
+  /// Returns a member's oldest Adds, which suffice to prove the role; an op can reference only a
+  /// few parents.
   private static List<Hash> ownAdds(MemberRow member) {
     if (member.membership() == null) {
       return member.rank() == null ? List.of() : List.of(member.rank().op());

@@ -16,7 +16,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.membership.GroupOp;
 import java.util.Set;
 
-/** The rules for a client's roster ops that retire a key, or admit its successor. */
+/// The rules for a client's roster ops that retire a key, or admit its successor.
 final class KeyReplacementRules {
 
   private final GroupRows rows;
@@ -29,7 +29,7 @@ final class KeyReplacementRules {
     this.chat = requireNonNull(roster.id());
   }
 
-  /** Checks a lock-out or a replacement link, and accepts any other op. */
+  /// Checks a lock-out or a replacement link, and accepts any other op.
   Verdict checkRetirement(GroupOp op) {
     if (op.isLockOut()) {
       // Nothing about the successor's standing may delay a lock-out.
@@ -44,16 +44,14 @@ final class KeyReplacementRules {
         .and(() -> rejectIf(!wasMember(old), Refusal.NOT_FOUND));
   }
 
-  /** Rejects an admin's add of a key that has retired itself, which nothing can undo. */
+  /// Rejects an admin's add of a key that has retired itself, which nothing can undo.
   Verdict checkAdd(GroupOp op) {
     return rejectIf(
         op.isAdd() && !roster.retired().leavesOf(op.target()).isEmpty(), Refusal.KEY_RETIRED);
   }
 
-  /**
-   * Checks a join against the link that it references. A key that a lock-out has named holds the
-   * old key's closed groups, and may be a thief's. So only a replacement link admits it.
-   */
+  /// Checks a join against the link that it references. A key that a lock-out has named holds the
+  /// old key's closed groups, and may be a thief's. So only a replacement link admits it.
   Verdict checkJoin(GroupOp join) {
     Address old = GroupOp.of(requireNonNull(rows.op(chat, join.prev().getFirst()))).replaces();
     if (old != null && !Consent.isInJoin(chat, old, join)) {

@@ -22,10 +22,8 @@ import dev.parley.protocol.membership.Membership;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides whether the node accepts an op of an invitation or a node from its own client. Expiry,
- * uses and the other limits are checked only here: ops from other nodes are always stored.
- */
+/// Decides whether the node accepts an op of an invitation or a node from its own client. Expiry,
+/// uses and the other limits are checked only here: ops from other nodes are always stored.
 final class LimitedPermissions {
 
   private final GroupRows rows;
@@ -43,7 +41,7 @@ final class LimitedPermissions {
     this.op = op;
   }
 
-  /** Returns the referenced Add that makes the op's author an invitation or a node. */
+  /// Returns the referenced Add that makes the op's author an invitation or a node.
   static @Nullable LimitedAdd referencedAdd(GroupRows rows, Hash chat, GroupOp op) {
     return op.prev().stream()
         .map(id -> rows.limited(chat, op.author(), id))
@@ -52,13 +50,13 @@ final class LimitedPermissions {
         .orElse(null);
   }
 
-  /** Whether the group's member limit allows this many more joins by invite links. */
+  /// Whether the group's member limit allows this many more joins by invite links.
   static boolean hasRoom(GroupRow group, long newcomers) {
     return !group.group().maySend(Role.MEMBER)
         || group.people() + newcomers <= Limits.GROUP_MEMBERS;
   }
 
-  /** Checks a join, or an op by which a link or a node gives up its role. */
+  /// Checks a join, or an op by which a link or a node gives up its role.
   Verdict check(LimitedAdd add) {
     if (add.isRemovedBy(op) && !Invitations.isKeyKnownToMembers(rows, roster, chat, add)) {
       return add.isOpen() ? accepted() : new Verdict.Redundant(add.until());
@@ -81,7 +79,7 @@ final class LimitedPermissions {
         .and(() -> chat.equals(roster.id()) ? checkRosterJoin(add) : accepted());
   }
 
-  /** Whether a user who awaits approval now joins by a link that requires none. */
+  /// Whether a user who awaits approval now joins by a link that requires none.
   private boolean endsWait(LimitedAdd link) {
     return chat.equals(roster.id())
         && roster.statusOf(op.target()) == RosterStatus.WAITING
@@ -112,7 +110,7 @@ final class LimitedPermissions {
         .and(() -> checkGroupOf(link));
   }
 
-  /** A user who cannot join the link's group must not join the network by that link either. */
+  /// A user who cannot join the link's group must not join the network by that link either.
   private Verdict checkGroupOf(LimitedAdd link) {
     Hash group = link.group();
     return group == null || rows.role(group, op.target()) != null
@@ -120,10 +118,8 @@ final class LimitedPermissions {
         : checkJoin(group, requireNonNull(invitations.best(group, link.key())));
   }
 
-  /**
-   * Whether an earlier removal bars this join. A newer link readmits a user to a group, but never
-   * to the network.
-   */
+  /// Whether an earlier removal bars this join. A newer link readmits a user to a group, but never
+  /// to the network.
   private boolean isRemoved(Hash where, LimitedAdd link) {
     Address newcomer = op.target();
     return op.role() == Role.NODE
@@ -131,10 +127,8 @@ final class LimitedPermissions {
         : roster.retired().isLockedOut(newcomer) || isBanned(where, link);
   }
 
-  /**
-   * Whether a link is a personal invitation that is newer than the departure. This is only advice
-   * to the client, since any new key can use the link, so timestamps suffice.
-   */
+  /// Whether a link is a personal invitation that is newer than the departure. This is only advice
+  /// to the client, since any new key can use the link, so timestamps suffice.
   private boolean isNewerPersonalInvitation(Hash where, LimitedAdd link) {
     return where.equals(roster.id())
         && link.uses() == 1
@@ -145,10 +139,8 @@ final class LimitedPermissions {
         && link.from() > rows.member(where, op.target()).removedAt();
   }
 
-  /**
-   * Whether the invitation is known not to descend from a ban. If the two are concurrent, that may
-   * show only once a join is resolved. If the user's grants overflow the row, a ban is assumed.
-   */
+  /// Whether the invitation is known not to descend from a ban. If the two are concurrent, that may
+  /// show only once a join is resolved. If the user's grants overflow the row, a ban is assumed.
   private boolean isBanned(Hash where, LimitedAdd link) {
     Membership membership = rows.member(where, op.target()).membership();
     return membership == null

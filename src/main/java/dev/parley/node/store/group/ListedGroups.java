@@ -27,22 +27,18 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Handles the queries about listed groups. A node is a member of the groups that it has created, so
- * its inbox is their index. Blocks on disk I/O.
- */
+/// Handles the queries about listed groups. A node is a member of the groups that it has created,
+/// so its inbox is their index. Blocks on disk I/O.
 public final class ListedGroups {
 
-  /** The maximum number of tasks in one response. */
+  /// The maximum number of tasks in one response.
   private static final int MAX_TASKS = 200;
 
-  /**
-   * The maximum number of strangers to remove from one group per pass, so that a flood cannot
-   * starve other tasks.
-   */
+  /// The maximum number of strangers to remove from one group per pass, so that a flood cannot
+  /// starve other tasks.
   private static final int STRANGERS_AT_ONCE = 20;
 
-  /** A key's roster status, with all keys of the same user. */
+  /// A key's roster status, with all keys of the same user.
   private record Person(RosterStatus rosterStatus, List<Address> keys) {}
 
   private final Database database;
@@ -73,7 +69,7 @@ public final class ListedGroups {
     return new ListedGroup.Page(describe(List.of(asked.chat()), asked.reader()), null);
   }
 
-  /** Returns the key of each listed group's open link, which signs the joins of that group. */
+  /// Returns the key of each listed group's open link, which signs the joins of that group.
   public Stream<Address> linkKeys() {
     return groupsOfNodes()
         .map(this::rulesOf)
@@ -107,10 +103,8 @@ public final class ListedGroups {
     return found;
   }
 
-  /**
-   * Returns the maintenance tasks of a node's listed groups. A node outside the roster has none,
-   * since it cannot know the members.
-   */
+  /// Returns the maintenance tasks of a node's listed groups. A node outside the roster has none,
+  /// since it cannot know the members.
   public ListedGroup.Maintenance maintenance(Query.MaintenanceOf asked) {
     List<Task> tasks = new ArrayList<>();
     Set<Hash> later = new LinkedHashSet<>();
@@ -138,10 +132,8 @@ public final class ListedGroups {
     return database.get(Column.REPLAYS, chat.view()) != null;
   }
 
-  /**
-   * Collects a listed group's maintenance tasks. Returns false if the group must be checked again
-   * shortly.
-   */
+  /// Collects a listed group's maintenance tasks. Returns false if the group must be checked again
+  /// shortly.
   private boolean addTasks(
       Hash chat, ListedRules rules, Map<Address, Person> people, List<Task> tasks) {
     Optional.ofNullable(rules.groupTask()).ifPresent(tasks::add);

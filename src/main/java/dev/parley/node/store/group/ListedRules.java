@@ -35,25 +35,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The membership and role rules of one listed group, documented in the protocol under "Listed
- * groups". An instance caches its reads, so use it for only one query or op.
- */
+/// The membership and role rules of one listed group, documented in the protocol under "Listed
+/// groups". An instance caches its reads, so use it for only one query or op.
 final class ListedRules {
 
-  /** How often a member may join one group in a day. */
+  /// How often a member may join one group in a day.
   private static final int MAX_JOINS_PER_DAY = 3;
 
-  /**
-   * The maximum number of one key's adds to inspect, since a hostile node can store any number of
-   * unauthorized ones.
-   */
+  /// The maximum number of one key's adds to inspect, since a hostile node can store any number of
+  /// unauthorized ones.
   private static final int MAX_CHECKED_ADDS = 4;
 
-  /** The depth of an op that names only the create. */
+  /// The depth of an op that names only the create.
   private static final int SENIOR_DEPTH = 1;
 
-  /** The depth of the founder's add. The node's later adds of admins are for new keys. */
+  /// The depth of the founder's add. The node's later adds of admins are for new keys.
   private static final int FOUNDER_DEPTH = 2;
 
   private final GroupRows rows;
@@ -73,10 +69,8 @@ final class ListedRules {
     this.creator = create.terms().address(Term.INVITER);
   }
 
-  /**
-   * Returns a chat's rules; null unless it is a listed group that a node of the network has
-   * created.
-   */
+  /// Returns a chat's rules; null unless it is a listed group that a node of the network has
+  /// created.
   static @Nullable ListedRules of(GroupRows rows, RosterRows roster, Hash chat) {
     GroupRow group = rows.row(chat);
     MemberOp create =
@@ -86,10 +80,8 @@ final class ListedRules {
         : new ListedRules(rows, roster, chat, group, create);
   }
 
-  /**
-   * Whether somebody else has signed an op that is reserved for a node: the create of a listed
-   * group, or a link into one.
-   */
+  /// Whether somebody else has signed an op that is reserved for a node: the create of a listed
+  /// group, or a link into one.
   static boolean impersonatesNode(GroupRows rows, RosterRows roster, Hash chat, GroupOp op) {
     if (op.isCreate()) {
       return op.terms().has(Term.LISTED) && !roster.isOrWasNode(op.author());
@@ -103,12 +95,12 @@ final class ListedRules {
     return node;
   }
 
-  /** Returns the key of the open link, even if the link was revoked. */
+  /// Returns the key of the open link, even if the link was revoked.
   Optional<Address> linkKey() {
     return rows.madeBy(chat, node).map(LimitedAdd::key).findFirst();
   }
 
-  /** The add of the open link. Only an admin can end it, not its own key. */
+  /// The add of the open link. Only an admin can end it, not its own key.
   private @Nullable Hash link() {
     return rows.madeBy(chat, node)
         .filter(add -> !add.ended())
@@ -117,9 +109,7 @@ final class ListedRules {
         .orElse(null);
   }
 
-  /**
-   * @param keys the reader's current key, and then the earlier ones
-   */
+  /// @param keys the reader's current key, and then the earlier ones
   ListedGroup describe(List<Address> keys, boolean forEveryone) {
     int admins =
         (int)
@@ -158,7 +148,7 @@ final class ListedRules {
     return hasLeft ? State.OPEN : State.DUE;
   }
 
-  /** Returns the membership of the first of these keys that was ever in the group. */
+  /// Returns the membership of the first of these keys that was ever in the group.
   private @Nullable Membership lastMembership(List<Address> keys) {
     return keys.stream()
         .map(key -> rows.member(chat, key).membership())
@@ -167,10 +157,8 @@ final class ListedRules {
         .orElse(null);
   }
 
-  /**
-   * Whether one of a person's keys is banned, and no admin has added a newer one. The group rules
-   * cover only the banned key itself: successors are known to the roster alone.
-   */
+  /// Whether one of a person's keys is banned, and no admin has added a newer one. The group rules
+  /// cover only the banned key itself: successors are known to the roster alone.
   private boolean isBanned(List<Address> keys) {
     if (roster.statusOf(keys.getFirst()) == RosterStatus.ADMIN) {
       return false;
@@ -188,7 +176,7 @@ final class ListedRules {
     return false;
   }
 
-  /** Whether a banned admin of the network has joined, and needs the add that lifts the ban. */
+  /// Whether a banned admin of the network has joined, and needs the add that lifts the ban.
   boolean awaitsUnban(Address key) {
     if (roster.statusOf(key) != RosterStatus.ADMIN
         || rows.role(chat, key) != null
@@ -207,7 +195,7 @@ final class ListedRules {
     return rows.bannedUsers(chat).filter(this::awaitsUnban).map(key -> task(Action.UNBAN, key));
   }
 
-  /** Checks a join that a client submits to this node. */
+  /// Checks a join that a client submits to this node.
   Verdict checkJoin(LimitedAdd link, GroupOp join) {
     Address newcomer = join.target();
     if (!link.author().equals(node) || !roster.statusOf(newcomer).isPerson()) {
@@ -236,12 +224,12 @@ final class ListedRules {
     return Verdict.rejectIf(!LimitedPermissions.hasRoom(group, 1), Refusal.GROUP_FULL);
   }
 
-  /** Returns a key, followed by the same user's earlier keys. */
+  /// Returns a key, followed by the same user's earlier keys.
   static List<Address> keysOf(RosterRows roster, Address key) {
     return Stream.concat(Stream.of(key), roster.retired().earlierKeys(key).stream()).toList();
   }
 
-  /** Returns the pending maintenance task for the group as a whole. */
+  /// Returns the pending maintenance task for the group as a whole.
   @Nullable Task groupTask() {
     if (link() == null) {
       return task(Action.ADD_LINK, null);
@@ -251,19 +239,15 @@ final class ListedRules {
     return hasFormerAdmin && !hasSignedLast() ? task(Action.CONFIRM, null) : null;
   }
 
-  /**
-   * Whether the node has signed the group's only head, so that another op would add no ancestors.
-   */
+  /// Whether the node has signed the group's only head, so that another op would add no ancestors.
   private boolean hasSignedLast() {
     MemberOp head = group.heads().size() == 1 ? rows.op(chat, group.heads().getFirst()) : null;
     return head != null && head.author().equals(node);
   }
 
-  /**
-   * Returns the pending maintenance task for a member.
-   *
-   * @param keys the member's current key, followed by the earlier ones
-   */
+  /// Returns the pending maintenance task for a member.
+  ///
+  /// @param keys the member's current key, followed by the earlier ones
   @Nullable Task taskFor(MemberRow member, RosterStatus rosterStatus, List<Address> keys) {
     Address key = keys.getFirst();
     boolean isSenior = member.isAdmin() && requireNonNull(member.rank()).depth() == SENIOR_DEPTH;
@@ -293,7 +277,7 @@ final class ListedRules {
     return hasInherited && !wasAppointed(earlier) ? task(Action.DEMOTE, key) : null;
   }
 
-  /** Whether the roster has an add of a stranger that does not just wait for its ancestors. */
+  /// Whether the roster has an add of a stranger that does not just wait for its ancestors.
   private boolean hasUnauthorizedAdd(Address stranger) {
     Hash id = requireNonNull(roster.id());
     return rows.rosterAddsOf(id, stranger)
@@ -305,9 +289,7 @@ final class ListedRules {
     return grant.by().equals(node) && grant.seniority().depth() > FOUNDER_DEPTH;
   }
 
-  /**
-   * Whether a key was never an admin, except by an inheritance that the node itself has revoked.
-   */
+  /// Whether a key was never an admin, except by an inheritance that the node itself has revoked.
   private boolean hasNoOwnAdminHistory(Membership member) {
     Set<Long> demotions =
         member.grants().stream()
@@ -319,10 +301,8 @@ final class ListedRules {
         .allMatch(grant -> isInherited(grant) && demotions.contains(grant.until()));
   }
 
-  /**
-   * Whether a user's last key in the group was an admin appointed by a person, until the node
-   * removed it.
-   */
+  /// Whether a user's last key in the group was an admin appointed by a person, until the node
+  /// removed it.
   private boolean wasAppointed(List<Address> keys) {
     for (Address key : keys) {
       Membership its = rows.member(chat, key).membership();

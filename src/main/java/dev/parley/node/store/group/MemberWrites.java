@@ -51,37 +51,31 @@ import java.util.TreeSet;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/**
- * Applies membership ops. They form a set by id; of two copies, the one with the lowest (hlc,
- * origin, sig) is kept. The resulting state of the group is kept in derived rows, which each op
- * updates by a {@link IncrementalUpdate}. If that is not possible, the group waits for a {@link
- * GroupReplay} in the background. A client's op succeeds only when the rows show it.
- */
+/// Applies membership ops. They form a set by id; of two copies, the one with the lowest (hlc,
+/// origin, sig) is kept. The resulting state of the group is kept in derived rows, which each op
+/// updates by a [IncrementalUpdate]. If that is not possible, the group waits for a [GroupReplay]
+/// in the background. A client's op succeeds only when the rows show it.
 public final class MemberWrites {
 
-  /**
-   * The maximum number of waiting ops that one arriving op may release; with more, the group is
-   * replayed.
-   */
+  /// The maximum number of waiting ops that one arriving op may release; with more, the group is
+  /// replayed.
   private static final int MAX_RELEASED = 256;
 
-  /** The memory for ops that arrive during a replay; with more, the group is replayed again. */
+  /// The memory for ops that arrive during a replay; with more, the group is replayed again.
   private static final int MAX_POSTPONED_BYTES = 1 << 20;
 
-  /** Load shedding: while this many groups await a replay, only roster ops are accepted. */
+  /// Load shedding: while this many groups await a replay, only roster ops are accepted.
   private static final int MAX_WAITING_GROUPS = 10_000;
 
   private static final byte[] NOTHING = {};
 
-  /** The ops that arrived for a group since its replay began. */
+  /// The ops that arrived for a group since its replay began.
   private static final class Postponed {
     final List<MemberOp> ops = new ArrayList<>();
     boolean again;
 
-    /**
-     * The remaining buffer for postponed ops. It is 0 until the replay begins, which reads all
-     * earlier ops from disk.
-     */
+    /// The remaining buffer for postponed ops. It is 0 until the replay begins, which reads all
+    /// earlier ops from disk.
     long freeBytes;
 
     void add(MemberOp op) {
@@ -103,16 +97,14 @@ public final class MemberWrites {
   private final Invitations invitations;
   private final RosterRows rosterRows;
 
-  /** The groups whose derived rows are out of date. */
+  /// The groups whose derived rows are out of date.
   private final Map<Hash, Postponed> postponed = new LinkedHashMap<>();
 
-  /** The groups whose replay has written only a part of its changes. */
+  /// The groups whose replay has written only a part of its changes.
   private final Set<Hash> halfWritten = new HashSet<>();
 
-  /**
-   * The groups that are too large to replay, each with the author of most of its ops. They are
-   * retried at the next start, and when an admin removes somebody.
-   */
+  /// The groups that are too large to replay, each with the author of most of its ops. They are
+  /// retried at the next start, and when an admin removes somebody.
   private final Map<Hash, Address> frozen = new LinkedHashMap<>();
 
   private List<Hash> toReplay = new ArrayList<>();
@@ -130,7 +122,7 @@ public final class MemberWrites {
     loadPendingReplays();
   }
 
-  /** Schedules the groups that the database marks for a replay, after a start or a rollback. */
+  /// Schedules the groups that the database marks for a replay, after a start or a rollback.
   public void loadPendingReplays() {
     try (RocksIterator rows = database.scan(Column.REPLAYS)) {
       for (rows.seekToFirst(); rows.isValid(); rows.next()) {
@@ -142,7 +134,7 @@ public final class MemberWrites {
     }
   }
 
-  /** A measure of the work that all ops have caused. */
+  /// A measure of the work that all ops have caused.
   public long scannedRows() {
     return groups.scannedRows();
   }
@@ -180,7 +172,7 @@ public final class MemberWrites {
     return Outcome.stored(op.key(), op.hlc());
   }
 
-  /** Authorizes a client's op. Only its members learn that a group is frozen. */
+  /// Authorizes a client's op. Only its members learn that a group is frozen.
   private Verdict authorize(Hash chat, GroupOp op, boolean undo) {
     Verdict verdict =
         new ClientOpRules(groups, rosterRows, invitations, chat, op)
@@ -192,14 +184,14 @@ public final class MemberWrites {
     return isByOutsider ? verdict : rejected(Refusal.GROUP_FROZEN);
   }
 
-  /** Whether an op may invalidate the ops that have made a group too large to replay. */
+  /// Whether an op may invalidate the ops that have made a group too large to replay.
   private boolean mayUnfreeze(Hash chat, GroupOp op) {
     return op.type() == OpType.REMOVE
         && !op.isGivingUp()
         && groups.member(chat, op.author()).mayHaveAuthority();
   }
 
-  /** The outcome for a client's op that is stored: {@code success} only if it has taken effect. */
+  /// The outcome for a client's op that is stored: `success` only if it has taken effect.
   private Outcome ifApplied(MemberOp op, Outcome success) throws RocksDBException {
     Hash chat = op.chat();
     batch.flushIfTouched(chat);
@@ -223,7 +215,7 @@ public final class MemberWrites {
         op.key(), add != null && add.ended() ? Refusal.INVITATION_REVOKED : Refusal.STALE_PREV);
   }
 
-  /** Whether the op is a removal whose target is still a member, though no later op added it. */
+  /// Whether the op is a removal whose target is still a member, though no later op added it.
   private boolean leavesTargetIn(MemberOp op, OpPosition opPosition) {
     MemberRow target = groups.member(op.chat(), op.target());
     if (op.type() != OpType.REMOVE || op.role().isLimited() || !target.isMember()) {
@@ -237,7 +229,7 @@ public final class MemberWrites {
     return hasOlderGrant || requireNonNull(groups.row(op.chat())).heads().contains(op.key());
   }
 
-  /** Rejects a join that a ban has revoked. */
+  /// Rejects a join that a ban has revoked.
   private Verdict checkNotBanned(MemberOp op) {
     Hash chat = op.chat();
     if (LimitedPermissions.referencedAdd(groups, chat, GroupOp.of(op)) == null
@@ -250,7 +242,7 @@ public final class MemberWrites {
     return rejected(awaitsUnban ? Refusal.GROUP_BUSY : Refusal.NEWCOMER_REMOVED);
   }
 
-  /** The final outcome of a record, after {@link #replayAll}. */
+  /// The final outcome of a record, after [#replayAll].
   public Outcome afterReplays(SignedRecord record, Outcome before) throws RocksDBException {
     if (before.refusal() == Refusal.GROUP_BUSY && record instanceof MemberOp op && isStored(op)) {
       return ifApplied(
@@ -259,7 +251,7 @@ public final class MemberWrites {
     return before;
   }
 
-  /** Checks that the rows of a group reflect all its stored ops. */
+  /// Checks that the rows of a group reflect all its stored ops.
   public Verdict checkRowsCurrent(Hash chat) {
     if (frozen.containsKey(chat)) {
       return rejected(Refusal.GROUP_FROZEN);
@@ -309,7 +301,7 @@ public final class MemberWrites {
     batch.arrived(op);
   }
 
-  /** Updates the derived rows of the group for a stored op. */
+  /// Updates the derived rows of the group for a stored op.
   private void update(MemberOp op) throws RocksDBException {
     Hash chat = op.chat();
     if (frozen.containsKey(chat)) {
@@ -328,10 +320,8 @@ public final class MemberWrites {
     }
   }
 
-  /**
-   * Applies an op, and then the stored ops that it unblocks: its waiting descendants, and the ops
-   * of keys that gain authority. Returns false if the group must be replayed.
-   */
+  /// Applies an op, and then the stored ops that it unblocks: its waiting descendants, and the ops
+  /// of keys that gain authority. Returns false if the group must be replayed.
   private boolean updateWithDescendants(MemberOp op) throws RocksDBException {
     Hash chat = op.chat();
     // In HLC order, an op nearly always comes after its ancestors.
@@ -363,10 +353,8 @@ public final class MemberWrites {
     return true;
   }
 
-  /**
-   * Invalidates what is cached about people, after an op that can lock a key out or change its
-   * successor without revoking a role.
-   */
+  /// Invalidates what is cached about people, after an op that can lock a key out or change its
+  /// successor without revoking a role.
   private void invalidatePeople(MemberOp op) {
     GroupOp it = GroupOp.of(op);
     if (it.isLockOut()
@@ -377,9 +365,7 @@ public final class MemberWrites {
     }
   }
 
-  /**
-   * Applies one op. If it gives a key authority, adds that key's stored ops to {@code released}.
-   */
+  /// Applies one op. If it gives a key authority, adds that key's stored ops to `released`.
   private boolean updateRows(MemberOp op, Set<MemberOp> released) throws RocksDBException {
     Hash chat = op.chat();
     invalidatePeople(op);
@@ -404,7 +390,7 @@ public final class MemberWrites {
 
   // Purges.
 
-  /** Deletes an op that has no effect, or whose whole group is deleted. */
+  /// Deletes an op that has no effect, or whose whole group is deleted.
   public void delete(MemberOp op) throws RocksDBException {
     batch.flushIfTouched(op.key());
     byte[] seen = database.get(Column.SEEN_MEMBER, op.key().view());
@@ -420,10 +406,8 @@ public final class MemberWrites {
     batch.touch(op.chat());
   }
 
-  /**
-   * Rebuilds a group's derived rows by a replay, after its ops were deleted. A group without a
-   * Create has none.
-   */
+  /// Rebuilds a group's derived rows by a replay, after its ops were deleted. A group without a
+  /// Create has none.
   public void forgetGroup(Hash chat) throws RocksDBException {
     if (frozen.remove(chat) != null) {
       toReplay.add(chat);
@@ -445,35 +429,33 @@ public final class MemberWrites {
     }
   }
 
-  /** Returns the groups that were marked for a replay since the last call. */
+  /// Returns the groups that were marked for a replay since the last call.
   List<Hash> takeMarkedForReplay() {
     List<Hash> taken = toReplay;
     toReplay = new ArrayList<>();
     return taken;
   }
 
-  /**
-   * Starts buffering a group's new ops. Call it after the batch is written, and before the replay
-   * reads the ops.
-   */
+  /// Starts buffering a group's new ops. Call it after the batch is written, and before the replay
+  /// reads the ops.
   void beginReplay(Hash chat) {
     Postponed running = new Postponed();
     running.freeBytes = MAX_POSTPONED_BYTES;
     postponed.put(chat, running);
   }
 
-  /** Aborts a replay that has written nothing, and schedules another. */
+  /// Aborts a replay that has written nothing, and schedules another.
   void repeatReplay(Hash chat) {
     postponed.put(chat, new Postponed());
     toReplay.add(chat);
   }
 
-  /** The frozen groups, each with the author of most of its ops. */
+  /// The frozen groups, each with the author of most of its ops.
   Map<Hash, Address> frozen() {
     return frozen;
   }
 
-  /** Gives up the replay of a group that is too large. */
+  /// Gives up the replay of a group that is too large.
   void freeze(Hash chat, GroupTooLargeException cause) {
     Postponed since = postponed.put(chat, new Postponed());
     if (since.ops.stream().anyMatch(op -> mayUnfreeze(chat, GroupOp.of(op)))) {
@@ -483,7 +465,7 @@ public final class MemberWrites {
     }
   }
 
-  /** Writes a part of the changes that a replay has found. */
+  /// Writes a part of the changes that a replay has found.
   void applyReplay(Hash chat, List<GroupReplay.Change> changes) throws RocksDBException {
     halfWritten.add(chat);
     if (chat.equals(rosterRows.id()) && changes.stream().anyMatch(MemberWrites::invalidatesAdd)) {
@@ -516,7 +498,7 @@ public final class MemberWrites {
     return form == GroupKeys.MEMBER || form == GroupKeys.LIMITED;
   }
 
-  /** Updates inboxes and collects arrivals for a row that a replay changes. */
+  /// Updates inboxes and collects arrivals for a row that a replay changes.
   private void updateInboxes(Hash chat, GroupReplay.Change change, GroupArrivals arrivals)
       throws RocksDBException {
     byte form = change.key()[GroupKeys.FORM];
@@ -539,7 +521,7 @@ public final class MemberWrites {
     }
   }
 
-  /** Applies the ops that arrived during the replay. Call it after all its changes are written. */
+  /// Applies the ops that arrived during the replay. Call it after all its changes are written.
   void finishReplay(Hash chat) throws RocksDBException {
     halfWritten.remove(chat);
     Postponed since = requireNonNull(postponed.remove(chat));
@@ -565,7 +547,7 @@ public final class MemberWrites {
     roster.publish();
   }
 
-  /** Releases the messages that a replay has authorized. If there are too many, it is repeated. */
+  /// Releases the messages that a replay has authorized. If there are too many, it is repeated.
   private void releaseDeferredMessages(Hash chat) throws RocksDBException {
     DeferredMessages deferred = new DeferredMessages(database, batch);
     Group group = groups.group(chat);
@@ -581,10 +563,8 @@ public final class MemberWrites {
     }
   }
 
-  /**
-   * Replays all groups that need it, synchronously, and returns how many. Use it only where no
-   * client is waiting.
-   */
+  /// Replays all groups that need it, synchronously, and returns how many. Use it only where no
+  /// client is waiting.
   public int replayAll() throws RocksDBException {
     int replays = 0;
     for (List<Hash> chats = takeMarkedForReplay();
@@ -604,7 +584,7 @@ public final class MemberWrites {
     return replays;
   }
 
-  /** Discards the postponed ops after a failed write, since they may not have been stored. */
+  /// Discards the postponed ops after a failed write, since they may not have been stored.
   public void discardPostponed() {
     for (Postponed waiting : postponed.values()) {
       waiting.again = true;

@@ -15,14 +15,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The ancestors of a new op, stored as a difference from the ancestors of the group's heads. The op
- * may have additional ones: limited ops that no admin has referenced, and ops outside the trunk.
- * For those that it lacks, see {@link UnseenOps}.
- */
+/// The ancestors of a new op, stored as a difference from the ancestors of the group's heads. The
+/// op may have additional ones: limited ops that no admin has referenced, and ops outside the
+/// trunk. For those that it lacks, see [UnseenOps].
 final class OpAncestors {
 
-  /** The maximum number of ancestors to read that are not reachable from the heads. */
+  /// The maximum number of ancestors to read that are not reachable from the heads.
   private static final int MAX_UNCOVERED = 64;
 
   private final GroupRows rows;
@@ -30,10 +28,10 @@ final class OpAncestors {
   private final List<Hash> heads;
   private final List<Hash> named;
 
-  /** The ancestors that are not reachable from the heads, in topological order. */
+  /// The ancestors that are not reachable from the heads, in topological order.
   private final Map<Hash, OpPosition> uncovered = new LinkedHashMap<>();
 
-  /** The ops at which the traversal stopped, because they are reachable from the heads. */
+  /// The ops at which the traversal stopped, because they are reachable from the heads.
   private final Map<Hash, OpPosition> covered = new HashMap<>();
 
   private final List<GroupOp> outside = new ArrayList<>();
@@ -50,10 +48,8 @@ final class OpAncestors {
     walk(named);
   }
 
-  /**
-   * Traverses the ancestors of these ops. Returns false if one is missing, or the limit is
-   * exceeded.
-   */
+  /// Traverses the ancestors of these ops. Returns false if one is missing, or the limit is
+  /// exceeded.
   private boolean walk(List<Hash> ids) {
     return ids.stream().allMatch(id -> opPosition(id) != null || visit(id));
   }
@@ -89,12 +85,12 @@ final class OpAncestors {
     return ids.stream().map(this::opPosition).toList();
   }
 
-  /** Returns an ancestor that the node is missing. */
+  /// Returns an ancestor that the node is missing.
   @Nullable Hash missing() {
     return missing;
   }
 
-  /** Whether the traversal exceeded its limit, which leaves all other results undefined. */
+  /// Whether the traversal exceeded its limit, which leaves all other results undefined.
   boolean isTooLarge() {
     return visited > MAX_UNCOVERED;
   }
@@ -107,15 +103,13 @@ final class OpAncestors {
     return uncovered;
   }
 
-  /** The ancestors that are outside the trunk, each after its own ancestors. */
+  /// The ancestors that are outside the trunk, each after its own ancestors.
   List<GroupOp> outside() {
     return outside;
   }
 
-  /**
-   * Returns the ops that are reachable from the heads but not from the new op; null if the search
-   * exceeds its limit.
-   */
+  /// Returns the ops that are reachable from the heads but not from the new op; null if the search
+  /// exceeds its limit.
   @Nullable Set<Hash> unseen() {
     if (!hasSearchedUnseen) {
       unseen = UnseenOps.of(rows, chat, heads, covered.keySet());
@@ -124,15 +118,12 @@ final class OpAncestors {
     return unseen;
   }
 
-  /**
-   * Whether a trunk op is known to be an ancestor. False is inconclusive if {@link #unseen} is
-   * null.
-   */
+  /// Whether a trunk op is known to be an ancestor. False is inconclusive if [#unseen] is null.
   boolean contains(Hash id) {
     return opPosition(id) != null || isCovered(id) && unseen() != null && !unseen().contains(id);
   }
 
-  /** Whether an op is a head or an ancestor of one. */
+  /// Whether an op is a head or an ancestor of one.
   boolean isCovered(Hash id) {
     OpPosition opPosition = rows.opPosition(chat, id);
     return opPosition != null && opPosition.part() == OpPosition.Part.COVERED;

@@ -31,20 +31,16 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Loads and resolves the ops that can affect a group's state. Anybody can store any number of
- * unauthorized ops, so it reads only the ops of keys with authority, their ancestors, and then the
- * leaves. Authority depends on the ops of more senior admins, so loading proceeds in rounds.
- */
+/// Loads and resolves the ops that can affect a group's state. Anybody can store any number of
+/// unauthorized ops, so it reads only the ops of keys with authority, their ancestors, and then the
+/// leaves. Authority depends on the ops of more senior admins, so loading proceeds in rounds.
 final class ReplayLoader {
 
-  /**
-   * The memory for the parts of an op that have a fixed size, from its loading until its rows are
-   * written. A join by a link needs the most.
-   */
+  /// The memory for the parts of an op that have a fixed size, from its loading until its rows are
+  /// written. A join by a link needs the most.
   private static final int OP_BYTES = 1_700;
 
-  /** The estimated memory for each parent reference of an op. */
+  /// The estimated memory for each parent reference of an op.
   private static final int PREV_BYTES = 150;
 
   private final GroupRows rows;
@@ -56,7 +52,7 @@ final class ReplayLoader {
 
   private long usedBytes;
 
-  /** The memory that is left for the ops of admins who may turn out to have no authority. */
+  /// The memory that is left for the ops of admins who may turn out to have no authority.
   private long speculativeBytes;
 
   private @Nullable GroupGraph graph;
@@ -69,7 +65,7 @@ final class ReplayLoader {
     this.speculativeBytes = maxBytes / 4;
   }
 
-  /** Throws {@link GroupTooLargeException} if the ops that matter do not fit in memory. */
+  /// Throws [GroupTooLargeException] if the ops that matter do not fit in memory.
   void load() {
     loadAll(rows.ids(GroupKeys.prefix(chat, GroupKeys.CREATE)).limit(1));
     resolve();
@@ -97,7 +93,7 @@ final class ReplayLoader {
     }
   }
 
-  /** The admins whose ops are not loaded yet, the most senior first. */
+  /// The admins whose ops are not loaded yet, the most senior first.
   private List<Address> nextAdmins() {
     SortedMap<Seniority, Address> admins = new TreeMap<>();
     state
@@ -112,10 +108,8 @@ final class ReplayLoader {
         .toList();
   }
 
-  /**
-   * Loads the ops of the most senior admin, whose authority is certain. The others are loaded
-   * speculatively if that is cheap, to save rounds.
-   */
+  /// Loads the ops of the most senior admin, whose authority is certain. The others are loaded
+  /// speculatively if that is cheap, to save rounds.
   private void loadAdmins(List<Address> admins) {
     loadAll(rows.signedBy(chat, admins.getFirst()));
     loadedAdmins.add(admins.getFirst());
@@ -137,7 +131,7 @@ final class ReplayLoader {
             .filter(id -> !ops.containsKey(id) && add.permits(requireNonNull(stored(id)))));
   }
 
-  /** Resolves the leaves a part at a time, and keeps only those that revoke an Add first. */
+  /// Resolves the leaves a part at a time, and keeps only those that revoke an Add first.
   private void loadLeaves() {
     Set<Address> keys = new HashSet<>(state.users().keySet());
     state.limited().values().forEach(add -> keys.add(add.key()));
@@ -189,7 +183,7 @@ final class ReplayLoader {
     }
   }
 
-  /** Reads new ops with their ancestors. It stops once they take more bytes than the limit. */
+  /// Reads new ops with their ancestors. It stops once they take more bytes than the limit.
   private Collection<GroupOp> read(Stream<Hash> ids, long limit) {
     Map<Hash, GroupOp> found = new HashMap<>();
     Deque<Hash> wanted = new ArrayDeque<>();
@@ -225,7 +219,7 @@ final class ReplayLoader {
     return op == null ? null : GroupOp.withoutPicture(op);
   }
 
-  /** A copy of the op with interned addresses and op ids, to save memory. */
+  /// A copy of the op with interned addresses and op ids, to save memory.
   private GroupOp compact(GroupOp op) {
     return new GroupOp(
         intern(op.id()),

@@ -27,18 +27,17 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Authorizes the ops of one re-upload request. Anybody who has a copy of an op can send it, and its
- * author can backdate it. So each op must be effective under its author's current authority, and a
- * join needs an admin who vouches for it. The derived rows of the op's group must be current.
- */
+/// Authorizes the ops of one re-upload request. Anybody who has a copy of an op can send it, and
+/// its author can backdate it. So each op must be effective under its author's current authority,
+/// and a join needs an admin who vouches for it. The derived rows of the op's group must be
+/// current.
 public final class ReuploadPermissions {
 
   private final GroupRows rows;
   private final RosterRows roster;
   private final Address caller;
 
-  /** The limited ops of the request that are not stored, but that an admin's op may reference. */
+  /// The limited ops of the request that are not stored, but that an admin's op may reference.
   private final Map<Hash, MemberOp> buffered = new HashMap<>();
 
   public ReuploadPermissions(Database database, Address caller) {
@@ -47,12 +46,12 @@ public final class ReuploadPermissions {
     this.caller = caller;
   }
 
-  /** Whether the caller is an admin of the group itself, and so may vouch for its ops. */
+  /// Whether the caller is an admin of the group itself, and so may vouch for its ops.
   public boolean isCallerAdmin(Hash chat) {
     return rows.role(chat, caller) == Role.ADMIN && isInNetwork(caller);
   }
 
-  /** Whether a key may use the node. */
+  /// Whether a key may use the node.
   public boolean isInNetwork(Address key) {
     return roster.id() == null || roster.statusOf(key).isPerson();
   }
@@ -61,11 +60,9 @@ public final class ReuploadPermissions {
     return rows.role(op.chat(), op.author()) == Role.ADMIN && isAuthorAdmitted(op);
   }
 
-  /**
-   * Whether an op's author is acceptable for a re-upload. An admin or the successor may upload the
-   * ops of a key that has left the network, since later ops need them as ancestors. A node is the
-   * author of ops in its listed groups.
-   */
+  /// Whether an op's author is acceptable for a re-upload. An admin or the successor may upload the
+  /// ops of a key that has left the network, since later ops need them as ancestors. A node is the
+  /// author of ops in its listed groups.
   private boolean isAuthorAdmitted(MemberOp op) {
     return isInNetwork(op.author())
         || !op.chat().equals(roster.id())
@@ -78,7 +75,7 @@ public final class ReuploadPermissions {
     return isInNetwork(caller) && roster.retired().earlierKeys(caller).contains(key);
   }
 
-  /** Authorizes a create. A second one could displace the first. */
+  /// Authorizes a create. A second one could displace the first.
   public Verdict checkCreate(MemberOp create) {
     if (rows.row(create.chat()) != null) {
       return rejected(Refusal.EXISTS);
@@ -91,18 +88,14 @@ public final class ReuploadPermissions {
 
   // Limited ops.
 
-  /**
-   * Whether the link that an op references permits it, even if that has expired, is used up or has
-   * ended.
-   */
+  /// Whether the link that an op references permits it, even if that has expired, is used up or has
+  /// ended.
   public boolean isLimited(MemberOp op) {
     return addOf(op) != null;
   }
 
-  /**
-   * Whether a limited op would be unauthorized, because an admin who had not seen it has terminated
-   * its invitation.
-   */
+  /// Whether a limited op would be unauthorized, because an admin who had not seen it has
+  /// terminated its invitation.
   public boolean isUnauthorized(MemberOp op) {
     return requireNonNull(addOf(op)).ended();
   }
@@ -115,12 +108,12 @@ public final class ReuploadPermissions {
     return add != null && add.permits(GroupOp.of(op)) ? add : null;
   }
 
-  /** Buffers a limited op, which later ops of the request may reference. */
+  /// Buffers a limited op, which later ops of the request may reference.
   public void buffer(MemberOp op) {
     buffered.put(op.key(), op);
   }
 
-  /** Removes an op from the buffer once it is stored. */
+  /// Removes an op from the buffer once it is stored.
   public void unbuffer(MemberOp op) {
     buffered.remove(op.key());
   }
@@ -129,7 +122,7 @@ public final class ReuploadPermissions {
     return buffered.containsKey(id) && buffered.get(id).chat().equals(chat);
   }
 
-  /** Returns the buffered joins that an op references. */
+  /// Returns the buffered joins that an op references.
   public List<MemberOp> bufferedParents(MemberOp op) {
     return op.prev().stream()
         .filter(id -> isBuffered(op.chat(), id))
@@ -137,10 +130,8 @@ public final class ReuploadPermissions {
         .toList();
   }
 
-  /**
-   * Authorizes limited ops of a group together. An unauthorized one admits nobody, and is accepted
-   * because another op needs it as an ancestor.
-   */
+  /// Authorizes limited ops of a group together. An unauthorized one admits nobody, and is accepted
+  /// because another op needs it as an ancestor.
   public Verdict checkLimitedOps(Hash chat, List<MemberOp> ops) {
     if (!ops.stream().allMatch(this::isLimited)) {
       return rejected(Refusal.STALE_PREV);
@@ -157,10 +148,8 @@ public final class ReuploadPermissions {
 
   // Ops of admins, and leaves.
 
-  /**
-   * Runs the cheap checks, which read only a few rows, on an op that is neither a create nor
-   * limited.
-   */
+  /// Runs the cheap checks, which read only a few rows, on an op that is neither a create nor
+  /// limited.
   public Verdict precheck(MemberOp op) {
     Hash chat = op.chat();
     if (GroupOp.of(op).isGivingUp()) {
@@ -185,10 +174,8 @@ public final class ReuploadPermissions {
     return rejectIf(!hasAncestors(op), Refusal.STALE_PREV);
   }
 
-  /**
-   * Whether an op is the lock-out of a key that is out of the roster already. It revokes no add,
-   * but ends an account deletion by the key's thief.
-   */
+  /// Whether an op is the lock-out of a key that is out of the roster already. It revokes no add,
+  /// but ends an account deletion by the key's thief.
   public boolean locksOutFormerMember(MemberOp op) {
     return op.chat().equals(roster.id())
         && GroupOp.of(op).isLockOut()
@@ -202,7 +189,7 @@ public final class ReuploadPermissions {
         .allMatch(id -> rows.op(chat, id) != null && rows.awaitedBy(chat, id) == null);
   }
 
-  /** Whether an op would be authorized as a current admin's, if the buffered ops were stored. */
+  /// Whether an op would be authorized as a current admin's, if the buffered ops were stored.
   public boolean isAuthorizedByAdmin(MemberOp op) {
     Membership author = rows.member(op.chat(), op.author()).membership();
     if (!isByAdmin(op) || author == null) {
@@ -218,7 +205,7 @@ public final class ReuploadPermissions {
             .anyMatch(add -> add.equals(group.created()) || ancestors.contains(add));
   }
 
-  /** Whether an op would revoke an Add of its own author. */
+  /// Whether an op would revoke an Add of its own author.
   public boolean revokesOwnAdd(MemberOp op) {
     Hash chat = op.chat();
     List<Hash> named = op.prev().stream().filter(id -> isInTrunk(chat, id)).toList();
@@ -230,21 +217,19 @@ public final class ReuploadPermissions {
     return !ancestors.isTooLarge() && revocableBy(op).anyMatch(ancestors::contains);
   }
 
-  /** Authorizes a lock-out or a replacement link, as if it were new. */
+  /// Authorizes a lock-out or a replacement link, as if it were new.
   public Verdict checkRetirement(MemberOp op) {
     return checkInRoster(op, KeyReplacementRules::checkRetirement);
   }
 
-  /** Authorizes a join that no admin's op references. */
+  /// Authorizes a join that no admin's op references.
   public Verdict checkJoin(MemberOp join) {
     return checkInRoster(join, KeyReplacementRules::checkJoin)
         .and(() -> checkLimitedOps(join.chat(), List.of(join)));
   }
 
-  /**
-   * Applies a rule for new ops of the roster. A redundant op is stored, as others may descend from
-   * it.
-   */
+  /// Applies a rule for new ops of the roster. A redundant op is stored, as others may descend from
+  /// it.
   private Verdict checkInRoster(
       MemberOp op, BiFunction<KeyReplacementRules, GroupOp, Verdict> rule) {
     return op.chat().equals(roster.id())
@@ -254,7 +239,7 @@ public final class ReuploadPermissions {
         : accepted();
   }
 
-  /** Returns the author's unrevoked Adds that an op revokes if it descends from them. */
+  /// Returns the author's unrevoked Adds that an op revokes if it descends from them.
   private Stream<Hash> revocableBy(MemberOp op) {
     GroupOp it = GroupOp.of(op);
     if (op.role().isLimited()) {
@@ -271,7 +256,7 @@ public final class ReuploadPermissions {
         .map(grant -> grant.seniority().op());
   }
 
-  /** Returns an op's parents, with each buffered op replaced by the Add that authorizes it. */
+  /// Returns an op's parents, with each buffered op replaced by the Add that authorizes it.
   private List<Hash> storedPrev(MemberOp op) {
     return Stream.concat(bufferedParents(op).stream(), Stream.of(op))
         .flatMap(one -> one.prev().stream())

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Handles {@link RosterQuery}s. Blocks on disk I/O. */
+/// Handles [RosterQuery]s. Blocks on disk I/O.
 public final class RosterHistory {
 
   private final Database database;
@@ -77,7 +77,7 @@ public final class RosterHistory {
     on(handlers, RosterQuery.AddOfFirstAdmin.class, (_, roster) -> addOfFirstAdmin(roster));
   }
 
-  /** Registers a handler that selects no op until the node has the roster. */
+  /// Registers a handler that selects no op until the node has the roster.
   private <Q extends RosterQuery> void on(
       QueryHandlers handlers, Class<Q> type, BiFunction<Q, GroupRow, List<Hash>> select) {
     handlers.on(
@@ -133,10 +133,8 @@ public final class RosterHistory {
         .toList();
   }
 
-  /**
-   * Whether a link has ended because its author resigned. Unlike a removal, that keeps the author's
-   * authority until a senior admin acts.
-   */
+  /// Whether a link has ended because its author resigned. Unlike a removal, that keeps the
+  /// author's authority until a senior admin acts.
   private boolean hasEndedByResignation(LimitedAdd link) {
     Membership author = groups.member(rosterId(), link.author()).membership();
     return author != null
@@ -144,10 +142,8 @@ public final class RosterHistory {
             .anyMatch(grant -> grant.hasAuthority() && grant.until() == link.until());
   }
 
-  /**
-   * Returns the joins that await appointment as admins. A link with a second join, even an
-   * unauthorized one, appoints nobody, since its holder can sign more.
-   */
+  /// Returns the joins that await appointment as admins. A link with a second join, even an
+  /// unauthorized one, appoints nobody, since its holder can sign more.
   private List<Hash> joinsOfNewAdmins(GroupRow roster) {
     return groups
         .madeBy(rosterId(), requireNonNull(groups.op(rosterId(), roster.created())).author())
@@ -167,16 +163,14 @@ public final class RosterHistory {
     return its != null && its.grants().size() == 1 && its.isMember() && !retired.contains(key);
   }
 
-  /** Returns an op's position in the graph; null outside the trunk. */
+  /// Returns an op's position in the graph; null outside the trunk.
   private @Nullable OpPosition opPosition(Hash op) {
     OpPosition opPosition = groups.opPosition(rosterId(), op);
     return opPosition == null || !opPosition.isInTrunk() ? null : opPosition;
   }
 
-  /**
-   * Traverses the ancestors of both sets, deepest first, until only ancestors of the second set
-   * remain.
-   */
+  /// Traverses the ancestors of both sets, deepest first, until only ancestors of the second set
+  /// remain.
   private Map<Hash, OpPosition> between(List<Hash> of, List<Hash> without) {
     Walk walk = new Walk();
     without.forEach(op -> walk.reach(op, false));
@@ -198,7 +192,7 @@ public final class RosterHistory {
     private final Map<Hash, OpPosition> opPositions = new HashMap<>();
     private final PriorityQueue<Hash> queue = new PriorityQueue<>(deepestFirst(opPositions));
 
-    /** The queued ops that are not yet known to be ancestors of an excluded op. */
+    /// The queued ops that are not yet known to be ancestors of an excluded op.
     private final Set<Hash> wanted = new HashSet<>();
 
     private void reach(Hash op, boolean isWanted) {
@@ -219,10 +213,8 @@ public final class RosterHistory {
     return Comparator.comparingInt((Hash op) -> -requireNonNull(opPositions.get(op)).depth());
   }
 
-  /**
-   * Sorts ops topologically, depth first, so that a join directly precedes the admin's op that
-   * references it. The receiver must buffer it until then.
-   */
+  /// Sorts ops topologically, depth first, so that a join directly precedes the admin's op that
+  /// references it. The receiver must buffer it until then.
   private static List<Hash> inOrder(List<Hash> tips, Map<Hash, OpPosition> opPositions) {
     Set<Hash> ordered = new LinkedHashSet<>();
     Deque<Hash> path = new ArrayDeque<>(tips.stream().filter(opPositions::containsKey).toList());
@@ -235,10 +227,8 @@ public final class RosterHistory {
     return List.copyOf(ordered);
   }
 
-  /**
-   * Finds the ops that removed a node by their timestamps, since an add records only when it was
-   * revoked.
-   */
+  /// Finds the ops that removed a node by their timestamps, since an add records only when it was
+  /// revoked.
   private List<Hash> removalsOf(Address node) {
     Set<Long> times = new HashSet<>();
     groups

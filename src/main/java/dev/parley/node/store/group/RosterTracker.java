@@ -17,10 +17,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps the summary of the roster current. Any thread may read it; the rest is for the writer's
- * thread.
- */
+/// Keeps the summary of the roster current. Any thread may read it; the rest is for the writer's
+/// thread.
 public final class RosterTracker {
 
   private static final Logger LOG = LoggerFactory.getLogger(RosterTracker.class);
@@ -33,9 +31,7 @@ public final class RosterTracker {
   private boolean isChanged;
   private boolean hasRemoval;
 
-  /**
-   * @param nowMs the wall clock, from which the first version derives
-   */
+  /// @param nowMs the wall clock, from which the first version derives
   public RosterTracker(Database database, long nowMs) {
     groups = new GroupRows(database);
     rows = new RosterRows(database);
@@ -52,12 +48,12 @@ public final class RosterTracker {
     return rows.retired();
   }
 
-  /** Adds a listener. It is called on the writer's thread, after a change is written. */
+  /// Adds a listener. It is called on the writer's thread, after a change is written.
   public void onChange(Consumer<RosterSummary> listener) {
     listeners.add(listener);
   }
 
-  /** Notes a change of any group's rows. */
+  /// Notes a change of any group's rows.
   void changed(Hash chat, boolean removes) {
     if (chat.equals(rows.id())) {
       isChanged = true;
@@ -65,14 +61,14 @@ public final class RosterTracker {
     }
   }
 
-  /** Notes a change of a user's grants in any group. */
+  /// Notes a change of a user's grants in any group.
   void membershipChanged(Hash chat, Address user) {
     if (chat.equals(rows.id())) {
       waitingList.membershipChanged(user);
     }
   }
 
-  /** Notes the end of any group's replay, which may have changed all its rows. */
+  /// Notes the end of any group's replay, which may have changed all its rows.
   void replayed(Hash chat) {
     changed(chat, true);
     if (chat.equals(rows.id())) {
@@ -84,7 +80,7 @@ public final class RosterTracker {
     return waitingList.read().size() >= RosterRows.MAX_WAITING;
   }
 
-  /** Notifies the listeners of pending roster changes. Call it after they are written. */
+  /// Notifies the listeners of pending roster changes. Call it after they are written.
   public void publish() {
     if (!isChanged) {
       return;

@@ -15,12 +15,10 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the ops of a group that the author of a new op had not seen. It walks the graph backwards,
- * deepest op first, from the heads and from the ops that the new op references, until only common
- * ancestors are left. So the cost depends on how far the two sides have diverged, not on the length
- * of the history.
- */
+/// Finds the ops of a group that the author of a new op had not seen. It walks the graph backwards,
+/// deepest op first, from the heads and from the ops that the new op references, until only common
+/// ancestors are left. So the cost depends on how far the two sides have diverged, not on the
+/// length of the history.
 final class UnseenOps {
 
   private static final int MAX_VISITED = 256;
@@ -34,7 +32,7 @@ final class UnseenOps {
   private final Map<Hash, OpPosition> opPositions = new HashMap<>();
   private final Map<Hash, Integer> reached = new HashMap<>();
 
-  /** How many ops in the queue were reached only from the heads. */
+  /// How many ops in the queue were reached only from the heads.
   private int open;
 
   private UnseenOps(GroupRows rows, Hash chat) {
@@ -42,13 +40,11 @@ final class UnseenOps {
     this.chat = chat;
   }
 
-  /**
-   * Returns the heads and their ancestors that are not ancestors of the new op.
-   *
-   * @param heads all heads of the group
-   * @param named the new op's parents; each must have a position in the graph
-   * @return null if the search would visit too many ops
-   */
+  /// Returns the heads and their ancestors that are not ancestors of the new op.
+  ///
+  /// @param heads all heads of the group
+  /// @param named the new op's parents; each must have a position in the graph
+  /// @return null if the search would visit too many ops
   static @Nullable Set<Hash> of(
       GroupRows rows, Hash chat, Collection<Hash> heads, Collection<Hash> named) {
     return named.containsAll(heads) ? Set.of() : new UnseenOps(rows, chat).walk(heads, named);

@@ -7,18 +7,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The users who await an admin's approval. The list is updated incrementally, so that the cost of a
- * join does not grow with past applicants. Confined to the writer's thread.
- */
+/// The users who await an admin's approval. The list is updated incrementally, so that the cost of
+/// a join does not grow with past applicants. Confined to the writer's thread.
 final class WaitingList {
 
-  /** Joins at several nodes can exceed the limit that each of them enforces. */
+  /// Joins at several nodes can exceed the limit that each of them enforces.
   private static final int MAX_LISTED = 5 * RosterRows.MAX_WAITING;
 
   private final RosterRows roster;
 
-  /** Unless the list is stale, a superset of the keys with an open request. */
+  /// Unless the list is stale, a superset of the keys with an open request.
   private final Set<Address> candidates = new LinkedHashSet<>();
 
   private boolean isStale = true;
@@ -31,12 +29,12 @@ final class WaitingList {
     candidates.add(key);
   }
 
-  /** Makes the next read scan all applicants. */
+  /// Makes the next read scan all applicants.
   void invalidate() {
     isStale = true;
   }
 
-  /** Returns the list. The roster's pending changes must have been written. */
+  /// Returns the list. The roster's pending changes must have been written.
   List<Address> read() {
     if (isStale) {
       candidates.clear();

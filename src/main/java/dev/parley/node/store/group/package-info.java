@@ -1,4 +1,4 @@
-/** Materializes group membership from signed ops, and authorizes new ops. */
+/// Materializes group membership from signed ops, and authorizes new ops.
 @NullMarked
 package dev.parley.node.store.group;
 

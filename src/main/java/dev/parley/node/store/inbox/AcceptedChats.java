@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/** The chats that users have accepted, including those of the batch that is not written yet. */
+/// The chats that users have accepted, including those of the batch that is not written yet.
 public final class AcceptedChats {
 
   private static final int CACHED = 10_000;
@@ -25,7 +25,7 @@ public final class AcceptedChats {
   private final Database database;
   private final Batch batch;
 
-  /** Recently used accepted chats, so that most messages need no read of the database. */
+  /// Recently used accepted chats, so that most messages need no read of the database.
   private final Map<Bytes, Boolean> known = new BoundedMap<>(CACHED);
 
   AcceptedChats(Database database, Batch batch) {
@@ -52,19 +52,15 @@ public final class AcceptedChats {
     batch.touch(Bytes.of(key));
   }
 
-  /**
-   * Clears a chat's accepted flag. The batch must be written before the chat is looked up again.
-   */
+  /// Clears a chat's accepted flag. The batch must be written before the chat is looked up again.
   void remove(Address user, Hash chat) throws RocksDBException {
     byte[] key = InboxKeys.accepted(user, chat);
     batch.delete(Column.USER_INBOX, key);
     known.remove(Bytes.of(key));
   }
 
-  /**
-   * The chat that the author of {@code record} accepts with it. Leaving a group doesn't accept it,
-   * so it is a request again when a stranger adds the user again.
-   */
+  /// The chat that the author of `record` accepts with it. Leaving a group doesn't accept it, so it
+  /// is a request again when a stranger adds the user again.
   public static @Nullable Hash acceptedBy(SignedRecord record) {
     return switch (record) {
       case Message message -> message.directive().isAddressed() ? null : message.chat();

@@ -23,39 +23,33 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Reads the summary of a chat for an inbox: its newest message and the number of unread ones. */
+/// Reads the summary of a chat for an inbox: its newest message and the number of unread ones.
 final class ChatSummaries {
 
-  /**
-   * The maximum number of messages of non-members to skip when looking for a group's latest visible
-   * message.
-   */
+  /// The maximum number of messages of non-members to skip when looking for a group's latest
+  /// visible message.
   private static final int MAX_INVISIBLE = 100;
 
-  /** The maximum number of bytes of messages to read for the recent messages of a chat. */
+  /// The maximum number of bytes of messages to read for the recent messages of a chat.
   private static final int MAX_RECENT_BYTES = 256 << 10;
 
-  /** The maximum bytes of responses to scan when looking for a channel's latest admin post. */
+  /// The maximum bytes of responses to scan when looking for a channel's latest admin post.
   private static final int MAX_RESPONSES_BYTES = 4 << 20;
 
   private static final int UNREAD_CAP = 1_000;
 
-  /**
-   * The maximum number of rows scanned for an unread count, which skips own and control messages.
-   */
+  /// The maximum number of rows scanned for an unread count, which skips own and control messages.
   private static final int MAX_COUNTED = 4_000;
 
   private static final int MAX_KEPT_COUNTS = 10_000;
 
-  /**
-   * The number of unread messages.
-   *
-   * @param capped whether there may be more
-   * @param last the newest message
-   */
+  /// The number of unread messages.
+  ///
+  /// @param capped whether there may be more
+  /// @param last the newest message
   record Unread(int count, boolean capped, @Nullable Preview last) {}
 
-  /** A limit on the work of counting for all conversations of a page. */
+  /// A limit on the work of counting for all conversations of a page.
   static final class Budget {
 
     private static final int BYTES_PER_ROW = 512;
@@ -75,7 +69,7 @@ final class ChatSummaries {
     }
   }
 
-  /** A cached unread count for one user and chat, valid until the chat's recent messages change. */
+  /// A cached unread count for one user and chat, valid until the chat's recent messages change.
   private record Counted(WeakReference<RecentMessages> newest, long position, Unread unread) {
 
     private boolean holds(RecentMessages now, long positionNow) {
@@ -112,10 +106,8 @@ final class ChatSummaries {
         });
   }
 
-  /**
-   * Reads a chat's recent messages with a fresh iterator, since an older snapshot could put stale
-   * data in the cache.
-   */
+  /// Reads a chat's recent messages with a fresh iterator, since an older snapshot could put stale
+  /// data in the cache.
   private RecentMessages readRecent(Hash chat, @Nullable Group group) {
     Preview last = null;
     long newest = 0;
@@ -162,20 +154,16 @@ final class ChatSummaries {
     return group == null ? MessageKeys.dialog(chat) : MessageKeys.group(chat);
   }
 
-  /**
-   * The position after which messages are unread. Those from before the user joined are not.
-   *
-   * @param since when the user joined, 0 for a dialog
-   */
+  /// The position after which messages are unread. Those from before the user joined are not.
+  ///
+  /// @param since when the user joined, 0 for a dialog
   static long unreadAfter(long readPosition, long since) {
     return Math.max(readPosition, since - 1);
   }
 
-  /**
-   * Counts the messages after {@code position} that {@code user} has not read.
-   *
-   * @param group null for a dialog
-   */
+  /// Counts the messages after `position` that `user` has not read.
+  ///
+  /// @param group null for a dialog
   Unread unread(
       Address user,
       Hash chat,

@@ -17,17 +17,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.rocksdb.RocksIterator;
 
-/**
- * Finds a user's co-members: the current members of the groups that the user has accepted and is
- * in, and the current and former members of the user's private network. Channels don't count.
- * Strangers can't make it read more groups, since only the user can accept one.
- */
+/// Finds a user's co-members: the current members of the groups that the user has accepted and is
+/// in, and the current and former members of the user's private network. Channels don't count.
+/// Strangers can't make it read more groups, since only the user can accept one.
 public final class CoMembers {
 
-  /** The maximum number of accepted groups and channels to search, the latest joined first. */
+  /// The maximum number of accepted groups and channels to search, the latest joined first.
   static final int MAX_GROUPS = 256;
 
-  /** The maximum number of members that are listed for one user. */
+  /// The maximum number of members that are listed for one user.
   private static final int MAX_LISTED = 10_000;
 
   private final Database database;
@@ -42,7 +40,7 @@ public final class CoMembers {
     this.rejoining = new Rejoining(database, groups);
   }
 
-  /** Those of the candidates who are co-members of {@code user}. */
+  /// Those of the candidates who are co-members of `user`.
   Set<Address> among(Collection<Address> candidates, Address user) {
     Set<Address> found = new HashSet<>();
     if (candidates.isEmpty()) {
@@ -67,7 +65,7 @@ public final class CoMembers {
     return found;
   }
 
-  /** The user's co-members by groups; of very many, those of the latest joined groups. */
+  /// The user's co-members by groups; of very many, those of the latest joined groups.
   public Set<Address> inGroups(Address user) {
     Set<Address> found = new HashSet<>();
     int left = MAX_LISTED;
@@ -89,7 +87,7 @@ public final class CoMembers {
     return found;
   }
 
-  /** Whether the members of a chat that the user is in are co-members of the user. */
+  /// Whether the members of a chat that the user is in are co-members of the user.
   public boolean areIn(Hash chat, Address user) {
     return chats.isAccepted(user, chat) && counts(chat, user);
   }
@@ -101,11 +99,9 @@ public final class CoMembers {
         && !rejoining.isUnaccepted(user, accepted);
   }
 
-  /**
-   * Adds the candidates who are members of a group. Each seek skips the members before the next
-   * candidate, and each row skips the candidates before it. So many strangers cost little in a
-   * small group, and a large group costs at most one seek for each candidate.
-   */
+  /// Adds the candidates who are members of a group. Each seek skips the members before the next
+  /// candidate, and each row skips the candidates before it. So many strangers cost little in a
+  /// small group, and a large group costs at most one seek for each candidate.
   private static void addMembers(
       RocksIterator rows, Hash chat, NavigableSet<Address> candidates, Set<Address> found) {
     byte[] prefix = GroupKeys.prefix(chat, GroupKeys.MEMBER);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** Keeps the inbox rows of dialogs sorted by the time span of their latest message. */
+/// Keeps the inbox rows of dialogs sorted by the time span of their latest message.
 public final class DialogRows {
 
   static final long NO_MESSAGE = -1;
@@ -29,7 +29,7 @@ public final class DialogRows {
   private final Batch batch;
   private final AcceptedChats accepted;
 
-  /** The latest message of a dialog, as far as inboxes and read positions need it. */
+  /// The latest message of a dialog, as far as inboxes and read positions need it.
   public record Latest(long hlc, @Nullable Address author, @Nullable Address peer) {
 
     static final Latest NONE = new Latest(NO_MESSAGE, null, null);
@@ -43,7 +43,7 @@ public final class DialogRows {
           MessageKeys.hlcOf(key), MessageValue.author(value), MessageValue.peer(value));
     }
 
-    /** The other user of the dialog, null if {@code user} is not one of its two users. */
+    /// The other user of the dialog, null if `user` is not one of its two users.
     public @Nullable Address other(Address user) {
       if (user.equals(author)) {
         return peer;
@@ -52,7 +52,7 @@ public final class DialogRows {
     }
   }
 
-  /** The latest message of active chats, including the batch that is not written yet. */
+  /// The latest message of active chats, including the batch that is not written yet.
   private final Map<Hash, Latest> latest = new BoundedMap<>(CACHED_CHATS);
 
   DialogRows(Database database, Batch batch, AcceptedChats accepted) {
@@ -61,7 +61,7 @@ public final class DialogRows {
     this.accepted = accepted;
   }
 
-  /** Moves the rows of the chat if the message is its latest one and begins another span. */
+  /// Moves the rows of the chat if the message is its latest one and begins another span.
   void arrived(Message message) throws RocksDBException {
     long before = latest(message.chat());
     if (message.hlc() <= before) {
@@ -73,18 +73,16 @@ public final class DialogRows {
     }
   }
 
-  /**
-   * Updates the rows for the removal of {@code message}.
-   *
-   * @param key the key of {@code message}, which is in the store until the batch is written
-   */
+  /// Updates the rows for the removal of `message`.
+  ///
+  /// @param key the key of `message`, which is in the store until the batch is written
   void removed(Message message, byte[] key) throws RocksDBException {
     Latest left = latestBut(message.chat(), key);
     latest.put(message.chat(), left);
     moveRows(message, Math.max(left.hlc(), message.hlc()), left.hlc());
   }
 
-  /** Removes the rows of a dialog if its oldest message, at {@code key}, is also its latest. */
+  /// Removes the rows of a dialog if its oldest message, at `key`, is also its latest.
   void expired(byte[] key) throws RocksDBException {
     Hash chat = MessageKeys.chatOf(key);
     Latest known = latest.get(chat);
@@ -106,26 +104,24 @@ public final class DialogRows {
     }
   }
 
-  /**
-   * Deletes a dialog's row from both inbox lists, which is cheaper than looking up which one has
-   * it.
-   */
+  /// Deletes a dialog's row from both inbox lists, which is cheaper than looking up which one has
+  /// it.
   private void deleteRows(Address user, Hash chat, long hlc) throws RocksDBException {
     batch.delete(Column.USER_INBOX, InboxKeys.row(user, InboxKeys.DIALOGS, hlc, chat));
     batch.delete(Column.USER_INBOX, InboxKeys.row(user, InboxKeys.REQUESTS, hlc, chat));
   }
 
-  /** Clears the cache after a failed write. */
+  /// Clears the cache after a failed write.
   void forget() {
     latest.clear();
   }
 
-  /** The timestamp of the latest message, {@link #NO_MESSAGE} if there is none. */
+  /// The timestamp of the latest message, [#NO_MESSAGE] if there is none.
   long latest(Hash chat) {
     return known(chat).hlc();
   }
 
-  /** The other user of a dialog; null if it has no message or {@code user} is not part of it. */
+  /// The other user of a dialog; null if it has no message or `user` is not part of it.
   @Nullable Address peer(Hash chat, Address user) {
     return known(chat).other(user);
   }
@@ -151,7 +147,7 @@ public final class DialogRows {
     }
   }
 
-  /** Moves an iterator to the latest message of a dialog; false if there is none. */
+  /// Moves an iterator to the latest message of a dialog; false if there is none.
   public static boolean seekLatest(RocksIterator rows, Hash chat) {
     byte[] keyPrefix = MessageKeys.dialog(chat);
     rows.seekForPrev(MessageKeys.end(keyPrefix));

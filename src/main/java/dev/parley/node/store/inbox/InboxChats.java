@@ -13,15 +13,13 @@ import java.util.Map;
 import java.util.Set;
 import org.rocksdb.RocksIterator;
 
-/** Reads which chats are in a user's inbox, the newest ones if there are very many. */
+/// Reads which chats are in a user's inbox, the newest ones if there are very many.
 public final class InboxChats {
 
   public static final int MAX_GROUPS = 10_000;
 
-  /**
-   * The maximum number of dialogs or requests to read, since strangers can create any number of
-   * them.
-   */
+  /// The maximum number of dialogs or requests to read, since strangers can create any number of
+  /// them.
   public static final int MAX_DIALOGS = 1_000;
 
   private interface Row {
@@ -34,7 +32,7 @@ public final class InboxChats {
     this.database = database;
   }
 
-  /** The groups and channels of which the user is a member. */
+  /// The groups and channels of which the user is a member.
   public Set<Hash> groups(Address user) {
     Set<Hash> groups = new HashSet<>();
     read(user, InboxKeys.GROUPS, MAX_GROUPS, (chat, _) -> groups.add(chat));
@@ -50,18 +48,16 @@ public final class InboxChats {
     return groups;
   }
 
-  /** The groups and channels that the user has accepted and is in, the latest joined first. */
+  /// The groups and channels that the user has accepted and is in, the latest joined first.
   public List<Hash> acceptedGroups(Address user, int limit) {
     List<Hash> groups = new ArrayList<>();
     read(user, InboxKeys.GROUPS, limit, (chat, _) -> groups.add(chat));
     return groups;
   }
 
-  /**
-   * The dialogs of a user, each with its other user.
-   *
-   * @param list {@link InboxKeys#DIALOGS} or {@link InboxKeys#REQUESTS}
-   */
+  /// The dialogs of a user, each with its other user.
+  ///
+  /// @param list [InboxKeys#DIALOGS] or [InboxKeys#REQUESTS]
   public Map<Hash, Address> dialogs(Address user, byte list) {
     Map<Hash, Address> dialogs = new HashMap<>();
     read(

@@ -15,21 +15,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the first conversations after a cursor; they may be offered in any order. */
+/// Collects the first conversations after a cursor; they may be offered in any order.
 final class InboxPage {
 
-  /**
-   * A conversation before its details are read.
-   *
-   * @param place the timestamp by which it is sorted, newest first
-   * @param value the value of its inbox row
-   */
+  /// A conversation before its details are read.
+  ///
+  /// @param place the timestamp by which it is sorted, newest first
+  /// @param value the value of its inbox row
   record Entry(long place, Hash chat, boolean accepted, byte @Nullable [] value) {
 
     private static final Comparator<Entry> ORDER =
         Comparator.comparingLong(Entry::place).reversed().thenComparing(Entry::chat);
 
-    /** The other user of a dialog. */
+    /// The other user of a dialog.
     @Nullable Address peer() {
       return requireNonNull(value).length == Address.LENGTH ? Address.of(value) : null;
     }
@@ -38,19 +36,17 @@ final class InboxPage {
   private final TreeSet<Entry> entries = new TreeSet<>(Entry.ORDER);
   private final int limit;
 
-  /** The end of the previous page, null for the first page. */
+  /// The end of the previous page, null for the first page.
   private final @Nullable Entry after;
 
-  /** Spans with too many dialogs, which are therefore not sorted by their latest messages. */
+  /// Spans with too many dialogs, which are therefore not sorted by their latest messages.
   private final Set<Integer> unsorted = new HashSet<>();
 
   private long lastSortedGroup;
 
-  /**
-   * Creates a page.
-   *
-   * @param cursor the cursor of the previous page
-   */
+  /// Creates a page.
+  ///
+  /// @param cursor the cursor of the previous page
   InboxPage(int limit, @Nullable Bytes cursor) {
     this.limit = limit;
     if (cursor == null) {
@@ -67,17 +63,17 @@ final class InboxPage {
     }
   }
 
-  /** The timestamp at which the page begins. */
+  /// The timestamp at which the page begins.
   long start() {
     return after == null ? Long.MAX_VALUE : after.place();
   }
 
-  /** The cursor's chat if the cursor is at {@code place}. */
+  /// The cursor's chat if the cursor is at `place`.
   @Nullable Hash startingChat(long place) {
     return after != null && after.place() == place ? after.chat() : null;
   }
 
-  /** Whether the previous page ended within {@code span}. */
+  /// Whether the previous page ended within `span`.
   boolean beginsIn(int span) {
     return after != null && InboxKeys.span(after.place()) == span;
   }
@@ -86,12 +82,12 @@ final class InboxPage {
     return unsorted.contains(span);
   }
 
-  /** Marks a span as having too many dialogs, so that the next page sorts it in the same way. */
+  /// Marks a span as having too many dialogs, so that the next page sorts it in the same way.
   void unsorted(int span) {
     unsorted.add(span);
   }
 
-  /** The position of the last group that is sorted by its latest message, 0 if all are. */
+  /// The position of the last group that is sorted by its latest message, 0 if all are.
   long lastSortedGroup() {
     return lastSortedGroup;
   }
@@ -100,12 +96,12 @@ final class InboxPage {
     lastSortedGroup = position;
   }
 
-  /** Whether a conversation at {@code place} could be on the page. */
+  /// Whether a conversation at `place` could be on the page.
   boolean hasRoomAt(long place) {
     return !isFull() || place >= entries.last().place();
   }
 
-  /** Adds an entry if it belongs to the page; false if no later one can. */
+  /// Adds an entry if it belongs to the page; false if no later one can.
   boolean offer(Entry entry) {
     if (after != null && Entry.ORDER.compare(entry, after) <= 0) {
       return true;
@@ -120,7 +116,7 @@ final class InboxPage {
     return true;
   }
 
-  /** Whether there is one entry more than the limit, which shows that there is a next page. */
+  /// Whether there is one entry more than the limit, which shows that there is a next page.
   private boolean isFull() {
     return entries.size() > limit;
   }
@@ -129,7 +125,7 @@ final class InboxPage {
     return entries.stream().limit(limit).toList();
   }
 
-  /** The cursor for the next page, null at the end. */
+  /// The cursor for the next page, null at the end.
   @Nullable Bytes next() {
     if (!isFull()) {
       return null;

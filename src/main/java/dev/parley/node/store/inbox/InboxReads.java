@@ -33,29 +33,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/**
- * Reads a user's conversations, the latest activity first.
- *
- * <p>Accepted conversations are sorted by their latest messages. Requests are sorted only by spans
- * of ten minutes, like their rows, so that many requests don't make a page expensive.
- */
+/// Reads a user's conversations, the latest activity first.
+///
+/// Accepted conversations are sorted by their latest messages. Requests are sorted only by spans of
+/// ten minutes, like their rows, so that many requests don't make a page expensive.
 public final class InboxReads {
 
-  /**
-   * The maximum number of accepted dialogs of one span that are sorted by their latest messages. If
-   * there are more, all of them are placed at the start of the span.
-   */
+  /// The maximum number of accepted dialogs of one span that are sorted by their latest messages.
+  /// If there are more, all of them are placed at the start of the span.
   static final int MAX_SORTED_DIALOGS = 2_000;
 
-  /** The maximum number of accepted groups that are sorted by their latest messages. */
+  /// The maximum number of accepted groups that are sorted by their latest messages.
   static final int MAX_SORTED_GROUPS = 4_096;
 
-  /** The maximum number of messages to read when counting unread ones on a page. */
+  /// The maximum number of messages to read when counting unread ones on a page.
   private static final int MAX_COUNTED_IN_REQUESTS = 10_000;
 
   private static final int MAX_COUNTED = 40_000;
 
-  /** A conversation with its sort position; equal ones are sorted by their latest messages. */
+  /// A conversation with its sort position; equal ones are sorted by their latest messages.
   private record Line(long place, Conversation conversation) {
 
     private static final Comparator<Line> NEWEST_FIRST =
@@ -127,7 +123,7 @@ public final class InboxReads {
     collectInOrder(page, rows, prefix, start(page, user, InboxKeys.GROUPS));
   }
 
-  /** Whether a group is sorted by its latest message, the same as on the previous page. */
+  /// Whether a group is sorted by its latest message, the same as on the previous page.
   private static boolean isSorted(InboxPage page, byte[] key, int index) {
     long position = InboxKeys.positionOf(key);
     if (page.lastSortedGroup() == 0 && index == MAX_SORTED_GROUPS - 1) {
@@ -157,7 +153,7 @@ public final class InboxReads {
     }
   }
 
-  /** Offers the dialogs of a span by their latest messages; false if there are too many. */
+  /// Offers the dialogs of a span by their latest messages; false if there are too many.
   private boolean collectSorted(InboxPage page, RocksIterator rows, byte[] ofSpan, int span) {
     // If the previous page sorted this span, this page must continue to, even if there are more
     // dialogs now.
@@ -186,10 +182,8 @@ public final class InboxReads {
         : InboxKeys.startOf(span);
   }
 
-  /**
-   * Offers rows in key order, from the iterator's position or from {@code start} on, without
-   * reading messages. Returns whether the page may have room for later rows.
-   */
+  /// Offers rows in key order, from the iterator's position or from `start` on, without reading
+  /// messages. Returns whether the page may have room for later rows.
   private static boolean collectInOrder(
       InboxPage page, RocksIterator rows, byte[] prefix, byte[] start) {
     if (rows.isValid() && Arrays.compareUnsigned(rows.key(), start) < 0) {
@@ -213,7 +207,7 @@ public final class InboxReads {
     return new Entry(place, InboxKeys.chatOf(key), accepted, value);
   }
 
-  /** The first row after the page's cursor, if rows are placed at the start of spans. */
+  /// The first row after the page's cursor, if rows are placed at the start of spans.
   private static byte[] start(InboxPage page, Address user, byte list) {
     long spanStart = InboxKeys.startOf(InboxKeys.span(page.start()));
     Hash chat = page.startingChat(spanStart);
@@ -226,9 +220,7 @@ public final class InboxReads {
     return rows.isValid() && Keys.startsWith(rows.key(), prefix);
   }
 
-  /**
-   * The user's read position in each conversation. For a dialog, the peer's position follows it.
-   */
+  /// The user's read position in each conversation. For a dialog, the peer's position follows it.
   private List<@Nullable ReadPosition> readPositions(List<Entry> entries, Address user) {
     List<byte[]> keys = new ArrayList<>(2 * entries.size());
     for (Entry entry : entries) {
@@ -240,11 +232,9 @@ public final class InboxReads {
     return positions.at(keys);
   }
 
-  /**
-   * Reads a conversation's details, null if it was deleted meanwhile.
-   *
-   * @param reads an iterator whose next read positions belong to this conversation
-   */
+  /// Reads a conversation's details, null if it was deleted meanwhile.
+  ///
+  /// @param reads an iterator whose next read positions belong to this conversation
   private @Nullable Conversation conversation(
       Entry entry, Address user, Iterator<@Nullable ReadPosition> reads, Budget budget) {
     Hash chat = entry.chat();

@@ -15,10 +15,8 @@ import dev.parley.protocol.records.SignedRecord;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/**
- * Maintains the rows of all inboxes. A conversation is a request until the user is active in it;
- * then its row moves permanently to the accepted ones.
- */
+/// Maintains the rows of all inboxes. A conversation is a request until the user is active in it;
+/// then its row moves permanently to the accepted ones.
 public final class InboxRows {
 
   private final Database database;
@@ -35,7 +33,7 @@ public final class InboxRows {
     this.dialogs = new DialogRows(database, batch, accepted);
   }
 
-  /** Accepts the chat of a record for its author. Call it before adding the record. */
+  /// Accepts the chat of a record for its author. Call it before adding the record.
   public void accept(SignedRecord record) throws RocksDBException {
     Hash chat = AcceptedChats.acceptedBy(record);
     if (chat != null && !accepted.contains(record.author(), chat)) {
@@ -68,23 +66,21 @@ public final class InboxRows {
     }
   }
 
-  /** Updates the rows for a new message, which is stored under {@code key}. */
+  /// Updates the rows for a new message, which is stored under `key`.
   public void arrived(Message message, byte[] key) throws RocksDBException {
     if (MessageKeys.isDialog(key)) {
       dialogs.arrived(message);
     }
   }
 
-  /** The other user of a dialog; null if it has no message or {@code user} is not part of it. */
+  /// The other user of a dialog; null if it has no message or `user` is not part of it.
   public @Nullable Address peer(Hash chat, Address user) {
     return dialogs.peer(chat, user);
   }
 
-  /**
-   * Updates the rows for the removal of a message, which is still stored under {@code key}. Only
-   * the latest message of a dialog changes rows, and then the batch is written first, so that the
-   * message before it is the right one.
-   */
+  /// Updates the rows for the removal of a message, which is still stored under `key`. Only the
+  /// latest message of a dialog changes rows, and then the batch is written first, so that the
+  /// message before it is the right one.
   public void leaves(Message message, byte[] key) throws RocksDBException {
     if (MessageKeys.isDialog(key) && message.hlc() >= dialogs.latest(message.chat())) {
       batch.write();
@@ -92,26 +88,24 @@ public final class InboxRows {
     }
   }
 
-  /** Forgets that a user has accepted a chat, unless the chat is still in the user's inbox. */
+  /// Forgets that a user has accepted a chat, unless the chat is still in the user's inbox.
   public void forgetAccepted(Address user, Hash chat) throws RocksDBException {
     if (dialogs.peer(chat, user) == null && !groups.member(chat, user).isMember()) {
       accepted.remove(user, chat);
     }
   }
 
-  /** Updates the rows for the expiry of the message at {@code key}, the oldest of its chat. */
+  /// Updates the rows for the expiry of the message at `key`, the oldest of its chat.
   public void expired(byte[] key) throws RocksDBException {
     if (MessageKeys.isDialog(key)) {
       dialogs.expired(key);
     }
   }
 
-  /**
-   * Adds, moves or removes the row of a group in the inbox of a member.
-   *
-   * @param before since when the user was a member, 0 for a non-member
-   * @param after since when the user is a member now, 0 for a non-member
-   */
+  /// Adds, moves or removes the row of a group in the inbox of a member.
+  ///
+  /// @param before since when the user was a member, 0 for a non-member
+  /// @param after since when the user is a member now, 0 for a non-member
   public void member(Hash chat, Address user, long before, long after) throws RocksDBException {
     if (before == after) {
       return;
@@ -127,12 +121,12 @@ public final class InboxRows {
     batch.touch(subject(user, chat));
   }
 
-  /** The subject in a {@link Batch} for the row of {@code user} and {@code chat}. */
+  /// The subject in a [Batch] for the row of `user` and `chat`.
   static Bytes subject(Address user, Hash chat) {
     return Bytes.of(Keys.readMark(user, chat));
   }
 
-  /** Clears caches after a failed write. */
+  /// Clears caches after a failed write.
   public void forget() {
     dialogs.forget();
   }

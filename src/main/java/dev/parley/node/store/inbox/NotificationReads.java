@@ -23,24 +23,20 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides whether an event deserves a notification: it must be an invitation or still unread, in a
- * chat that the user has accepted or that one of the {@link CoMembers} has begun. The groups for
- * everyone count as accepted. A join request must still be open. The messages of strangers are
- * never read.
- */
+/// Decides whether an event deserves a notification: it must be an invitation or still unread, in a
+/// chat that the user has accepted or that one of the [CoMembers] has begun. The groups for
+/// everyone count as accepted. A join request must still be open. The messages of strangers are
+/// never read.
 public final class NotificationReads {
 
-  /** The maximum number of messages to read for one decision. */
+  /// The maximum number of messages to read for one decision.
   private static final int MAX_COUNTED = 40_000;
 
-  /**
-   * A notification that may be shown, with the user's relation to its chat.
-   *
-   * @param isAccepted whether the user has accepted the chat
-   * @param initiator the peer of a dialog, or who added the user to a group
-   * @param joinedHlc when the user joined, 0 for a dialog
-   */
+  /// A notification that may be shown, with the user's relation to its chat.
+  ///
+  /// @param isAccepted whether the user has accepted the chat
+  /// @param initiator the peer of a dialog, or who added the user to a group
+  /// @param joinedHlc when the user joined, 0 for a dialog
   private record Candidate(
       Notification notification, boolean isAccepted, @Nullable Address initiator, long joinedHlc) {
 
@@ -70,7 +66,7 @@ public final class NotificationReads {
     this.positions = new ReadPositions(database);
   }
 
-  /** Returns the notices for those of the notifications that the user should get. */
+  /// Returns the notices for those of the notifications that the user should get.
   public Notification.Notices noticesOf(Address user, List<Notification> notifications) {
     if (roster.statusOf(user) == RosterStatus.WAITING) {
       return new Notification.Notices(List.of());
@@ -95,7 +91,7 @@ public final class NotificationReads {
     return new Notification.Notices(List.copyOf(notices));
   }
 
-  /** Looks up the chat of each notification, and omits the groups that the user is no longer in. */
+  /// Looks up the chat of each notification, and omits the groups that the user is no longer in.
   private List<Candidate> candidates(Address user, List<Notification> notifications) {
     List<Candidate> candidates = new ArrayList<>();
     for (Notification notification : notifications) {
@@ -114,7 +110,7 @@ public final class NotificationReads {
     return candidates;
   }
 
-  /** The roster is always accepted. A user who is added to a group again must accept it again. */
+  /// The roster is always accepted. A user who is added to a group again must accept it again.
   private boolean isGroupAccepted(Address user, Hash group) {
     if (isRoster(group)) {
       return true;
@@ -131,7 +127,7 @@ public final class NotificationReads {
     return roster.groupsForEveryone().contains(group);
   }
 
-  /** Whether the event still concerns the user. Counting unread messages uses up the budget. */
+  /// Whether the event still concerns the user. Counting unread messages uses up the budget.
   private boolean isRelevant(Address user, Candidate candidate, Budget budget) {
     Notification notification = candidate.notification();
     Hash chat = notification.chat();
@@ -143,7 +139,7 @@ public final class NotificationReads {
     };
   }
 
-  /** Whether an add started the user's membership, rather than changed the role. */
+  /// Whether an add started the user's membership, rather than changed the role.
   private static boolean beginsMembership(Candidate candidate) {
     return candidate.notification().hlc() <= candidate.joinedHlc();
   }
@@ -171,10 +167,8 @@ public final class NotificationReads {
     return hasUnreadMessages || isErased(notification);
   }
 
-  /**
-   * Whether a notification's message was deleted. The browser must be told, since it may be
-   * displaying the text.
-   */
+  /// Whether a notification's message was deleted. The browser must be told, since it may be
+  /// displaying the text.
   private boolean isErased(Notification notification) {
     return DirectiveRows.isErased(
         database, requireNonNull(notification.id()), notification.author(), notification.chat());

@@ -8,11 +8,9 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 
-/**
- * Scopes the acceptance of a group to one membership. Otherwise a group that the user has left
- * could add the user again, and impose any number of co-members. The inbox records only that a chat
- * was once accepted, so a later membership needs a read position at or after its start.
- */
+/// Scopes the acceptance of a group to one membership. Otherwise a group that the user has left
+/// could add the user again, and impose any number of co-members. The inbox records only that a
+/// chat was once accepted, so a later membership needs a read position at or after its start.
 final class Rejoining {
 
   private final GroupRows groups;
@@ -23,7 +21,7 @@ final class Rejoining {
     this.positions = new ReadPositions(database);
   }
 
-  /** Whether somebody has added the user again, and the user has not accepted that. */
+  /// Whether somebody has added the user again, and the user has not accepted that.
   boolean isUnaccepted(Address user, Hash group) {
     MemberRow member = groups.member(group, user);
     if (!member.isMember() || member.removedAt() == 0 || user.equals(member.inviter())) {

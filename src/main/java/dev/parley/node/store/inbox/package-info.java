@@ -1,4 +1,4 @@
-/** The inbox: each user's list of conversations, with previews and unread counts. */
+/// The inbox: each user's list of conversations, with previews and unread counts.
 @NullMarked
 package dev.parley.node.store.inbox;
 

@@ -24,7 +24,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Replays every group and compares the result with its derived rows, in both directions. */
+/// Replays every group and compares the result with its derived rows, in both directions.
 final class GroupVerifier {
 
   private final Database database;
@@ -125,9 +125,7 @@ final class GroupVerifier {
     }
   }
 
-  /**
-   * Checks only that the group has ops. If it has, its row was already compared with the replay.
-   */
+  /// Checks only that the group has ops. If it has, its row was already compared with the replay.
   private void group(byte[] key) {
     byte[] prefix = GroupKeys.prefix(Hash.of(key), GroupKeys.OP);
     try (RocksIterator ops = database.within(Column.MEMBERS)) {
@@ -159,7 +157,7 @@ final class GroupVerifier {
     }
   }
 
-  /** Whether an inbox row with this value is one of a group. */
+  /// Whether an inbox row with this value is one of a group.
   static boolean isGroup(byte[] inboxValue) {
     return inboxValue.length == Keys.HLC;
   }

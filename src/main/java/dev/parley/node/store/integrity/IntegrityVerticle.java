@@ -23,28 +23,24 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Checks a database in the background, on its own worker thread: it verifies the checksums of all
- * tables once a day and on request, and clears the warning about missing records when a peer has
- * the same records. Each round also deletes old databases that an upgrade has kept.
- */
+/// Checks a database in the background, on its own worker thread: it verifies the checksums of all
+/// tables once a day and on request, and clears the warning about missing records when a peer has
+/// the same records. Each round also deletes old databases that an upgrade has kept.
 public final class IntegrityVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(IntegrityVerticle.class);
 
-  /** The delay of the first checksum round, which keeps it out of the startup. */
+  /// The delay of the first checksum round, which keeps it out of the startup.
   public static final long FIRST_ROUND_MS = 60_000;
 
   private static final long ROUND_MS = 86_400_000;
   private static final long PEERS_MS = 5_000;
 
-  /**
-   * Sync does not compare the records of the last ten seconds, and clocks differ. So only a
-   * comparison at least this long after the start covers everything that was lost.
-   */
+  /// Sync does not compare the records of the last ten seconds, and clocks differ. So only a
+  /// comparison at least this long after the start covers everything that was lost.
   static final long UNCOMPARED_MS = 30_000;
 
-  /** The average read rate. A single table of about 32 MB is read at full speed. */
+  /// The average read rate. A single table of about 32 MB is read at full speed.
   private static final long BYTES_PER_MS = 8_000;
 
   private final Database database;
@@ -58,10 +54,8 @@ public final class IntegrityVerticle extends VerticleBase {
   private int roundTables;
   private volatile int rounds;
 
-  /**
-   * @param addresses where to ask for peers; null if peers don't store the same data
-   * @param startedMs the time when the database was opened
-   */
+  /// @param addresses where to ask for peers; null if peers don't store the same data
+  /// @param startedMs the time when the database was opened
   public IntegrityVerticle(
       Database database, @Nullable Addresses addresses, long startedMs, long firstRoundMs) {
     this.database = database;
@@ -90,7 +84,7 @@ public final class IntegrityVerticle extends VerticleBase {
             .completion();
   }
 
-  /** Starts a checksum round, unless one is running. */
+  /// Starts a checksum round, unless one is running.
   private void checkNow(Message<StoreCondition.CheckTables> request) {
     if (tables.isEmpty()) {
       database.damage().checking(true, System.currentTimeMillis(), 0, 0);
@@ -131,7 +125,7 @@ public final class IntegrityVerticle extends VerticleBase {
         });
   }
 
-  /** Verifies a table and returns its size. */
+  /// Verifies a table and returns its size.
   private long verify(Path table) {
     try {
       long bytes = Files.size(table);
@@ -159,10 +153,8 @@ public final class IntegrityVerticle extends VerticleBase {
         });
   }
 
-  /**
-   * Whether sync found that a peer has all records from before {@code startedMs}. A peer with fewer
-   * domains cannot show that.
-   */
+  /// Whether sync found that a peer has all records from before `startedMs`. A peer with fewer
+  /// domains cannot show that.
   static boolean holdsTheSame(NetworkState.Peer peer, long startedMs) {
     return peer.domains().size() == Domain.values().length
         && peer.domains().stream()

@@ -44,14 +44,12 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/**
- * Checks the consistency of a database: ids, fingerprints and keys of all records, the indexes by
- * key and by time, inboxes, groups, the bytes of each author, and the saved digests for sync. It
- * looks for the index rows of each record, and for the record of each index row.
- */
+/// Checks the consistency of a database: ids, fingerprints and keys of all records, the indexes by
+/// key and by time, inboxes, groups, the bytes of each author, and the saved digests for sync. It
+/// looks for the index rows of each record, and for the record of each index row.
 public final class Verifier {
 
-  /** Receives each error: where, and what is wrong. */
+  /// Receives each error: where, and what is wrong.
   public interface Listener {
     void disagreement(String place, String problem);
   }
@@ -65,10 +63,8 @@ public final class Verifier {
   private long records;
   private long derivedRows;
 
-  /**
-   * A running checksum of erased ids in messages, minus those in the index. It verifies the index
-   * in constant memory.
-   */
+  /// A running checksum of erased ids in messages, minus those in the index. It verifies the index
+  /// in constant memory.
   private long erasersLeft;
 
   private long disagreements;
@@ -80,11 +76,9 @@ public final class Verifier {
     authors = new AuthorCheck(database, (key, problem) -> report(Column.AUTHORS, key, problem));
   }
 
-  /**
-   * Verifies a snapshot of a database, also while the node is running.
-   *
-   * @param signature verifies a record's signature, which takes most of the time
-   */
+  /// Verifies a snapshot of a database, also while the node is running.
+  ///
+  /// @param signature verifies a record's signature, which takes most of the time
   public static Summary verify(
       StoreOptions options, Predicate<SignedRecord> signature, Listener listener) {
     long acknowledged = HighWaterMark.read(options.directory()).sequence();
@@ -95,7 +89,7 @@ public final class Verifier {
     }
   }
 
-  /** Verifies the checksums of all tables, to find damage in unused rows, too. */
+  /// Verifies the checksums of all tables, to find damage in unused rows, too.
   private void files(long acknowledged) {
     if (database.newest() < acknowledged) {
       report(
@@ -147,7 +141,7 @@ public final class Verifier {
     return new Summary(records, derivedRows, disagreements);
   }
 
-  /** Returns the check of a table's rows, and of the rows that are derived from them. */
+  /// Returns the check of a table's rows, and of the rows that are derived from them.
   private Runnable checkOf(RecordTable table) {
     return switch (table.domain()) {
       case MESSAGES -> this::messages;
@@ -188,7 +182,7 @@ public final class Verifier {
     }
   }
 
-  /** Checks a record: its index by key, its index by time, and its signature. */
+  /// Checks a record: its index by key, its index by time, and its signature.
   void record(SignedRecord record, Column column, byte[] key, byte[] keyPrefix) {
     records++;
     long fingerprint = Fingerprint.of(record);
@@ -220,7 +214,7 @@ public final class Verifier {
     return database.get(Column.USER_INBOX, InboxKeys.accepted(user, chat)) != null;
   }
 
-  /** The expected row of a conversation in the inbox of {@code user}. */
+  /// The expected row of a conversation in the inbox of `user`.
   byte[] inboxRow(Address user, byte list, long hlc, Hash chat) {
     return InboxKeys.row(user, isAccepted(user, chat) ? list : InboxKeys.REQUESTS, hlc, chat);
   }
@@ -237,10 +231,8 @@ public final class Verifier {
     new GroupVerifier(database, this).run();
   }
 
-  /**
-   * Verifies a column family whose keys begin with the author, and are the locators stored in the
-   * index.
-   */
+  /// Verifies a column family whose keys begin with the author, and are the locators stored in the
+  /// index.
   private void rowsOfAuthors(RecordTable table) {
     Column column = table.column();
     each(
@@ -309,14 +301,12 @@ public final class Verifier {
     expect(value.length == 0, Column.DIRECTIVES, key, "has a value");
   }
 
-  /**
-   * Returns a row's checksum weight, which is odd so that every change of a count changes the sum.
-   */
+  /// Returns a row's checksum weight, which is odd so that every change of a count changes the sum.
   private static long weight(byte[] row) {
     return 2L * Arrays.hashCode(row) + 1;
   }
 
-  /** Checks only the format, because the record may have expired or been replaced. */
+  /// Checks only the format, because the record may have expired or been replaced.
   private void arrival(byte[] key, byte[] value) {
     derivedRows++;
     Arrival.of(key, value);
@@ -350,7 +340,7 @@ public final class Verifier {
     }
   }
 
-  /** Checks the records of files. The first one of each file counts its size for the author. */
+  /// Checks the records of files. The first one of each file counts its size for the author.
   private final class FileRecords {
     private @Nullable FileRef last;
 
@@ -365,7 +355,7 @@ public final class Verifier {
     }
   }
 
-  /** Checks the inbox rows of dialogs, which the last message of each chat determines. */
+  /// Checks the inbox rows of dialogs, which the last message of each chat determines.
   private final class Dialogs {
 
     private void message(byte[] key, byte[] value) {

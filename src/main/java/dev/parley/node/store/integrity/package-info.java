@@ -1,4 +1,4 @@
-/** Verifies the checksums of the database, and that derived rows match the records. */
+/// Verifies the checksums of the database, and that derived rows match the records.
 @NullMarked
 package dev.parley.node.store.integrity;
 

@@ -9,12 +9,10 @@ import java.util.HashSet;
 import java.util.Set;
 import org.rocksdb.RocksDBException;
 
-/**
- * The purges whose records are all deleted. All other authorized purges are swept at startup, which
- * repeats a sweep that a crash interrupted.
- *
- * @param invalidations how often roster adds had become unauthorized until then
- */
+/// The purges whose records are all deleted. All other authorized purges are swept at startup,
+/// which repeats a sweep that a crash interrupted.
+///
+/// @param invalidations how often roster adds had become unauthorized until then
 public record CompletedPurges(Set<Hash> purges, long invalidations) {
 
   private static final byte[] KEY = "swept".getBytes(StandardCharsets.US_ASCII);
@@ -38,10 +36,8 @@ public record CompletedPurges(Set<Hash> purges, long invalidations) {
     database.metadata(KEY, out.array());
   }
 
-  /**
-   * Resets the completed purges so that all are swept again, since salvage may have resurrected
-   * deleted records.
-   */
+  /// Resets the completed purges so that all are swept again, since salvage may have resurrected
+  /// deleted records.
   public static void forget(Database database) throws RocksDBException {
     new CompletedPurges(Set.of(), 0).write(database);
   }

@@ -38,7 +38,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/** Deletes the purged records that a {@link Sweep} finds, with their derived rows. */
+/// Deletes the purged records that a [Sweep] finds, with their derived rows.
 final class Eraser {
 
   private record Taken(Row row, SignedRecord record) {}
@@ -50,7 +50,7 @@ final class Eraser {
   private final Purges.Context context;
   private final NodeIdCache origins = new NodeIdCache();
 
-  /** Groups whose create is deleted, and whose derived rows a replay is going to delete. */
+  /// Groups whose create is deleted, and whose derived rows a replay is going to delete.
   private final Set<Hash> ending = new HashSet<>();
 
   Eraser(
@@ -66,18 +66,16 @@ final class Eraser {
     this.context = context;
   }
 
-  /** Whether deleted groups still have derived rows, such as their title. */
+  /// Whether deleted groups still have derived rows, such as their title.
   boolean waitsForReplays() {
     ending.removeIf(
         chat -> database.get(Column.REPLAYS, chat.view()) == null || context.create(chat) != null);
     return !ending.isEmpty();
   }
 
-  /**
-   * Deletes the purged records among these rows, and returns how many.
-   *
-   * @param before receives the records before they are deleted
-   */
+  /// Deletes the purged records among these rows, and returns how many.
+  ///
+  /// @param before receives the records before they are deleted
   int erase(List<Row> rows, Purges purges, Consumer<List<SignedRecord>> before)
       throws RocksDBException {
     Map<Hash, Taken> byKey = new LinkedHashMap<>();
@@ -108,7 +106,7 @@ final class Eraser {
     return taken.size();
   }
 
-  /** The record of a row; null if the row is derived, or damaged. */
+  /// The record of a row; null if the row is derived, or damaged.
   private @Nullable SignedRecord decode(Row row) {
     try {
       return switch (row.column()) {
@@ -166,7 +164,7 @@ final class Eraser {
     return seen == null ? null : IndexEntry.of(seen);
   }
 
-  /** Deletes the mark that a user has accepted a chat, if the user has no record left in it. */
+  /// Deletes the mark that a user has accepted a chat, if the user has no record left in it.
   private void forgetIfUnused(byte[] key, Purges purges) throws RocksDBException {
     if (InboxKeys.listOf(key) != InboxKeys.ACCEPTED) {
       return;

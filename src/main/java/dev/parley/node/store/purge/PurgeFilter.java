@@ -12,17 +12,15 @@ import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.SignedRecord;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides which records the store's purges currently cover. Any thread may read; the {@link Purger}
- * keeps it up to date.
- */
+/// Decides which records the store's purges currently cover. Any thread may read; the [Purger]
+/// keeps it up to date.
 public final class PurgeFilter implements Purges.Context {
 
   private final GroupRows groups;
   private final RosterRows roster;
   private volatile Purges authorized = Purges.NONE;
 
-  /** The purges whose records may still be stored. */
+  /// The purges whose records may still be stored.
   private volatile Purges unswept = Purges.NONE;
 
   public PurgeFilter(Database database) {
@@ -35,27 +33,27 @@ public final class PurgeFilter implements Purges.Context {
     this.unswept = unswept;
   }
 
-  /** Whether a purge covers a record, which then must not be stored. */
+  /// Whether a purge covers a record, which then must not be stored.
   public boolean covers(SignedRecord record) {
     return authorized.covers(record, this);
   }
 
-  /** Whether a purge names this chat. */
+  /// Whether a purge names this chat.
   public boolean coversChat(Hash chat) {
     return authorized.chats().contains(chat);
   }
 
-  /** Whether a purge names this file. */
+  /// Whether a purge names this file.
   public boolean coversFile(FileRef file) {
     return authorized.named().contains(file.purgeId());
   }
 
-  /** Whether there are purged records that are not deleted yet. */
+  /// Whether there are purged records that are not deleted yet.
   public boolean isHiding() {
     return !unswept.isEmpty();
   }
 
-  /** Whether a stored record must not be served, as it only waits for its deletion. */
+  /// Whether a stored record must not be served, as it only waits for its deletion.
   public boolean hides(SignedRecord stored) {
     return unswept.covers(stored, this);
   }

@@ -13,26 +13,24 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Schedules the steps of a {@link Purger} on the writer's thread, yielding to other writes in
- * between. It also handles the operator's request to delete the undo files.
- */
+/// Schedules the steps of a [Purger] on the writer's thread, yielding to other writes in between.
+/// It also handles the operator's request to delete the undo files.
 public final class PurgeSchedule {
 
   private static final Logger LOG = LoggerFactory.getLogger(PurgeSchedule.class);
 
-  /** The interval for checking the undo files, and for retrying a failed purge step. */
+  /// The interval for checking the undo files, and for retrying a failed purge step.
   private static final long CHECK_MS = 10_000;
 
-  /** The maximum delay between purge steps; otherwise the delay equals the last step's duration. */
+  /// The maximum delay between purge steps; otherwise the delay equals the last step's duration.
   private static final long MAX_BACKOFF_MS = 50;
 
-  /** The writer's callbacks for purge progress. */
+  /// The writer's callbacks for purge progress.
   public interface Listener {
 
     void stepped() throws RocksDBException;
 
-    /** Called when all purge work is done. */
+    /// Called when all purge work is done.
     void finished();
 
     void failed();
@@ -54,9 +52,7 @@ public final class PurgeSchedule {
     this.listener = listener;
   }
 
-  /**
-   * @param address the event bus address for requests to delete the undo files
-   */
+  /// @param address the event bus address for requests to delete the undo files
   public Future<Void> start(String address) {
     check();
     checks = vertx.setPeriodic(CHECK_MS, _ -> check());
@@ -74,7 +70,7 @@ public final class PurgeSchedule {
     wake();
   }
 
-  /** Schedules a purge step if there is pending work. */
+  /// Schedules a purge step if there is pending work.
   public void wake() {
     if (purger.hasWork()) {
       schedule(1);
@@ -122,7 +118,7 @@ public final class PurgeSchedule {
     }
   }
 
-  /** Stops purging. Unfinished work resumes at the next startup. */
+  /// Stops purging. Unfinished work resumes at the next startup.
   public Future<Void> stop() {
     stopped = true;
     vertx.cancelTimer(checks);

@@ -20,10 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Tests whether an attachment has a record in the {@link UndoFiles}. It reads them incrementally
- * into one Bloom filter each, so false positives are possible. Thread-safe.
- */
+/// Tests whether an attachment has a record in the [UndoFiles]. It reads them incrementally into
+/// one Bloom filter each, so false positives are possible. Thread-safe.
 public final class PurgedFiles {
 
   private final UndoFiles undo;
@@ -33,7 +31,7 @@ public final class PurgedFiles {
     this.undo = undo;
   }
 
-  /** Whether an undo file may contain this attachment's record. Blocks on disk I/O. */
+  /// Whether an undo file may contain this attachment's record. Blocks on disk I/O.
   public synchronized boolean contains(FileRef ref) throws IOException {
     List<Path> files = undo.list();
     indexes.keySet().retainAll(files);
@@ -47,13 +45,11 @@ public final class PurgedFiles {
     return false;
   }
 
-  /** A Bloom filter of the attachments in one undo file. */
+  /// A Bloom filter of the attachments in one undo file.
   private static final class Index {
 
-    /**
-     * The Bloom filter's size: 2% false positives at 100 000 files. A false positive only delays a
-     * deletion.
-     */
+    /// The Bloom filter's size: 2% false positives at 100 000 files. A false positive only delays a
+    /// deletion.
     private static final int BITS = 1 << 20;
 
     private final BitSet bits = new BitSet();
@@ -68,10 +64,8 @@ public final class PurgedFiles {
       return (fromId ^ ref.author().hashCode()) & (BITS - 1);
     }
 
-    /**
-     * Indexes an undo file's new records. It stops where {@link UndoPass} does, and before a partly
-     * written record.
-     */
+    /// Indexes an undo file's new records. It stops where [UndoPass] does, and before a partly
+    /// written record.
     void readMore(Path file) throws IOException {
       try (FileChannel channel = FileChannel.open(file)) {
         DataInputStream in =

@@ -6,10 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.rocksdb.RocksDBException;
 
-/**
- * How many purged records may still be in the database's files, where only a compaction removes
- * them. The number is stored, so a compaction that was due before a crash is due after it.
- */
+/// How many purged records may still be in the database's files, where only a compaction removes
+/// them. The number is stored, so a compaction that was due before a crash is due after it.
 public final class PurgedRows {
 
   private static final byte[] KEY = "purged".getBytes(StandardCharsets.US_ASCII);
@@ -21,7 +19,7 @@ public final class PurgedRows {
     return stored == null ? 0 : Keys.longAt(stored, 0);
   }
 
-  /** Adjusts the count of purged records that await compaction. Confined to the writer's thread. */
+  /// Adjusts the count of purged records that await compaction. Confined to the writer's thread.
   public static void add(Database database, long records) throws RocksDBException {
     if (records != 0) {
       long sum = count(database) + records;

@@ -22,34 +22,28 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Applies the authorized purges to the store: deletes the records that they cover, and restores
- * those that they no longer cover. It works in short steps, which its owner schedules. Confined to
- * the writer's thread.
- */
+/// Applies the authorized purges to the store: deletes the records that they cover, and restores
+/// those that they no longer cover. It works in short steps, which its owner schedules. Confined to
+/// the writer's thread.
 public final class Purger {
 
   private static final Logger LOG = LoggerFactory.getLogger(Purger.class);
 
-  /**
-   * The cooldown before a join triggers another restore pass, as a multiple of the last pass's
-   * duration.
-   */
+  /// The cooldown before a join triggers another restore pass, as a multiple of the last pass's
+  /// duration.
   private static final int RESTORE_REST = 10;
 
-  /** Limits the cooldown, since the clock may have jumped during the pass. */
+  /// Limits the cooldown, since the clock may have jumped during the pass.
   private static final long MAX_RESTORE_REST_MS = 300_000;
 
-  /** Applies a restored record as if it came from a peer. */
+  /// Applies a restored record as if it came from a peer.
   public interface Writer {
     Outcome apply(SignedRecord record) throws RocksDBException;
   }
 
-  /**
-   * Where purged records are kept.
-   *
-   * @param signatures verifies a record before it is stored again
-   */
+  /// Where purged records are kept.
+  ///
+  /// @param signatures verifies a record before it is stored again
   public record Undo(UndoFiles files, Predicate<SignedRecord> signatures) {}
 
   private final Database database;
@@ -71,15 +65,11 @@ public final class Purger {
   private long restoreBeganMs;
   private long restedAtMs;
 
-  /**
-   * When the next restore pass is due. One runs at startup, since a crash may have interrupted the
-   * last.
-   */
+  /// When the next restore pass is due. One runs at startup, since a crash may have interrupted the
+  /// last.
   private long restoreAtMs;
 
-  /**
-   * @param undo null to keep no copies of purged records
-   */
+  /// @param undo null to keep no copies of purged records
   public Purger(
       Database database,
       Batch batch,
@@ -102,7 +92,7 @@ public final class Purger {
     rosterChanged();
   }
 
-  /** Reloads the purges and account deletions from the roster. */
+  /// Reloads the purges and account deletions from the roster.
   public void rosterChanged() {
     Purges current = Purges.of(roster);
     if (current.isEmpty() && authorized.isEmpty() && swept.purges().isEmpty()) {
@@ -146,19 +136,19 @@ public final class Purger {
     }
   }
 
-  /** Whether {@link #step} has something to do. */
+  /// Whether [#step] has something to do.
   public boolean hasWork() {
     return !unswept.isEmpty()
         || restore != null
         || undo != null && nowMs.getAsLong() >= restoreAtMs;
   }
 
-  /** Whether purge work is pending, now or after a cooldown. */
+  /// Whether purge work is pending, now or after a cooldown.
   public boolean isPending() {
     return hasWork() || undo != null && restoreAtMs != Long.MAX_VALUE;
   }
 
-  /** Deletes or restores one slice. The batch must be empty, and is empty afterwards. */
+  /// Deletes or restores one slice. The batch must be empty, and is empty afterwards.
   public void step() throws RocksDBException, IOException {
     if (!unswept.isEmpty()) {
       interruptRestore();
@@ -168,7 +158,7 @@ public final class Purger {
     }
   }
 
-  /** Restarts the current pass, as is required after a failed step. */
+  /// Restarts the current pass, as is required after a failed step.
   public void rewind() {
     sweep = null;
     interruptRestore();
@@ -229,7 +219,7 @@ public final class Purger {
     }
   }
 
-  /** Deletes the undo files that are too old, or whose space is needed. */
+  /// Deletes the undo files that are too old, or whose space is needed.
   public void deleteOldUndo() throws IOException {
     if (undo != null) {
       undo.files().deleteDue(nowMs.getAsLong());

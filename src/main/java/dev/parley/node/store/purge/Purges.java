@@ -21,17 +21,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A set of purges and account deletions, and the records that they cover. Coverage depends only on
- * signed data, not on HLC timestamps, the clock or arrival order, so nodes with the same records
- * delete and reject the same ones. Immutable.
- */
+/// A set of purges and account deletions, and the records that they cover. Coverage depends only on
+/// signed data, not on HLC timestamps, the clock or arrival order, so nodes with the same records
+/// delete and reject the same ones. Immutable.
 public final class Purges {
 
-  /** The store lookups that a purge of strangers depends on. */
+  /// The store lookups that a purge of strangers depends on.
   public interface Context {
 
-    /** Whether the key has no authorized add in the roster. */
+    /// Whether the key has no authorized add in the roster.
     boolean isStranger(Address key);
 
     @Nullable MemberOp create(Hash chat);
@@ -39,29 +37,28 @@ public final class Purges {
 
   public static final Purges NONE = new Purges(List.of(), Map.of());
 
-  /** A sentinel before every signed time. */
+  /// A sentinel before every signed time.
   private static final long NEVER = Long.MIN_VALUE;
 
-  /**
-   * How long after its signed time a purge of strangers reaches: a hostile node can date records 50
-   * seconds ahead. A newcomer loses nothing by that, since it is no stranger once its join is here.
-   */
+  /// How long after its signed time a purge of strangers reaches: a hostile node can date records
+  /// 50 seconds ahead. A newcomer loses nothing by that, since it is no stranger once its join is
+  /// here.
   static final long STRANGERS_AHEAD_MS = 60_000;
 
   private final List<MemberOp> ops;
   private final Map<Address, Long> deletedAccounts;
 
-  /** The ids of messages, and the purge ids of files. */
+  /// The ids of messages, and the purge ids of files.
   private final Set<Hash> named = new HashSet<>();
 
   private final Set<Hash> chats = new HashSet<>();
 
-  /** For each author that an admin has purged, the last signed time that is covered. */
+  /// For each author that an admin has purged, the last signed time that is covered.
   private final Map<Address, Long> authors = new HashMap<>();
 
   private final long strangersUntil;
 
-  /** Loads the purges and account deletions that are in force. */
+  /// Loads the purges and account deletions that are in force.
   public static Purges of(RosterRows roster) {
     return new Purges(roster.purges(), roster.deletedAccounts());
   }
@@ -120,10 +117,8 @@ public final class Purges {
         authors.getOrDefault(author, NEVER), deletedAccounts.getOrDefault(author, NEVER));
   }
 
-  /**
-   * Inverts all bits. A message that holds a copy of a user's record is addressed to that user's
-   * complement.
-   */
+  /// Inverts all bits. A message that holds a copy of a user's record is addressed to that user's
+  /// complement.
   private static Address complement(Address address) {
     byte[] bytes = address.view().clone();
     for (int i = 0; i < bytes.length; i++) {
@@ -132,10 +127,8 @@ public final class Purges {
     return Address.of(bytes);
   }
 
-  /**
-   * Whether a purge covers an op. A surviving group keeps all its ops, since deleting a removal
-   * would readmit its target.
-   */
+  /// Whether a purge covers an op. A surviving group keeps all its ops, since deleting a removal
+  /// would readmit its target.
   private boolean coversOp(MemberOp op, Context context) {
     if (chats.contains(op.chat())) {
       return true;
@@ -147,17 +140,13 @@ public final class Purges {
     return create == null || isOfStranger(create, context);
   }
 
-  /**
-   * Whether a purge of strangers covers a record. Records signed later are exempt, so a later join
-   * may arrive in any order.
-   */
+  /// Whether a purge of strangers covers a record. Records signed later are exempt, so a later join
+  /// may arrive in any order.
   private boolean isOfStranger(SignedRecord record, Context context) {
     return record.signed().originTs() <= strangersUntil && context.isStranger(record.author());
   }
 
-  /**
-   * Returns an id for each purge and for each deleted key, by which completed sweeps are recorded.
-   */
+  /// Returns an id for each purge and for each deleted key, by which completed sweeps are recorded.
   Set<Hash> ids() {
     return Stream.concat(
             ops.stream().map(MemberOp::key), deletedAccounts.entrySet().stream().map(Purges::idOf))
@@ -182,10 +171,8 @@ public final class Purges {
     return new Purges(ops.stream().filter(op -> !ids.contains(op.key())).toList(), accounts);
   }
 
-  /**
-   * Returns what to sweep next. Purges come first, since a flood of account deletions could keep
-   * restarting a shared sweep.
-   */
+  /// Returns what to sweep next. Purges come first, since a flood of account deletions could keep
+  /// restarting a shared sweep.
   Purges nextSweep() {
     return ops.isEmpty() ? this : new Purges(ops, Map.of());
   }
@@ -202,12 +189,12 @@ public final class Purges {
     return strangersUntil != NEVER;
   }
 
-  /** Whether the purges cover records of this author, in any chat. */
+  /// Whether the purges cover records of this author, in any chat.
   boolean coversAuthor(Address key, Context context) {
     return coveredUntil(key) != NEVER || coversStrangers() && context.isStranger(key);
   }
 
-  /** Whether any purge selects records by author, and so can affect any chat. */
+  /// Whether any purge selects records by author, and so can affect any chat.
   boolean coversByAuthor() {
     return coversStrangers() || !authors.isEmpty() || !deletedAccounts.isEmpty();
   }

@@ -16,12 +16,12 @@ import org.rocksdb.RocksIterator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An incremental, read-only scan of all rows that a set of purges may cover. */
+/// An incremental, read-only scan of all rows that a set of purges may cover.
 final class Sweep {
 
   private static final Logger LOG = LoggerFactory.getLogger(Sweep.class);
 
-  /** The rows per purge step, which take a few milliseconds to delete. */
+  /// The rows per purge step, which take a few milliseconds to delete.
   static final int SLICE_ROWS = 256;
 
   private static final int SLICE_BYTES = 1 << 20;
@@ -35,7 +35,7 @@ final class Sweep {
   private final Purges purges;
   private final Deque<Part> parts = new ArrayDeque<>();
 
-  /** The key at which the scan of the current part resumes; null at its start. */
+  /// The key at which the scan of the current part resumes; null at its start.
   private byte @Nullable [] next;
 
   Sweep(Database database, Purges purges) {
@@ -80,10 +80,8 @@ final class Sweep {
     return parts.isEmpty();
   }
 
-  /**
-   * Returns the next slice of rows, all from one column family. A slice spans empty parts and
-   * consecutive groups, since a purge may name thousands of small groups.
-   */
+  /// Returns the next slice of rows, all from one column family. A slice spans empty parts and
+  /// consecutive groups, since a purge may name thousands of small groups.
   List<Row> slice() {
     List<Row> slice = new ArrayList<>();
     for (int count = 0; count < SLICE_ROWS && !parts.isEmpty(); count++) {
@@ -100,7 +98,7 @@ final class Sweep {
     return slice;
   }
 
-  /** Adds the next rows of a part; false if the slice is full before the part's end. */
+  /// Adds the next rows of a part; false if the slice is full before the part's end.
   private boolean read(Part part, List<Row> slice) {
     long bytes = slice.stream().mapToLong(row -> row.value().length).sum();
     try (RocksIterator rows = database.scanOnce(part.column())) {

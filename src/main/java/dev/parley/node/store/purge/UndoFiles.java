@@ -27,20 +27,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The files with the records that purges deleted: one for each sweep, named by its time. A file is
- * a sequence of {@code domain[1] length[4] record}. Confined to the writer's thread.
- */
+/// The files with the records that purges deleted: one for each sweep, named by its time. A file is
+/// a sequence of `domain[1] length[4] record`. Confined to the writer's thread.
 public final class UndoFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(UndoFiles.class);
 
   static final Duration KEPT = Duration.ofDays(7);
 
-  /**
-   * The free space above the disk reserve at which undo data is no longer saved, so that the next
-   * few messages evict no undo file.
-   */
+  /// The free space above the disk reserve at which undo data is no longer saved, so that the next
+  /// few messages evict no undo file.
   static final long MARGIN_BYTES = 256 << 20;
 
   private static final String SUFFIX = ".undo";
@@ -50,22 +46,20 @@ public final class UndoFiles {
   private final LongSupplier nowMs;
   private final LongSupplier spareBytes;
 
-  /** The file of the running sweep; null before its first record. */
+  /// The file of the running sweep; null before its first record.
   private @Nullable Path current;
 
-  /** Whether the rest of the running sweep is not saved. */
+  /// Whether the rest of the running sweep is not saved.
   private boolean givenUp;
 
-  /**
-   * @param spareBytes the free disk space above the reserve that the node needs; may be negative
-   */
+  /// @param spareBytes the free disk space above the reserve that the node needs; may be negative
   public UndoFiles(Path directory, LongSupplier nowMs, LongSupplier spareBytes) {
     this.directory = directory;
     this.nowMs = nowMs;
     this.spareBytes = spareBytes;
   }
 
-  /** Creates undo storage that leaves free a tenth of the disk, and twice the store's reserve. */
+  /// Creates undo storage that leaves free a tenth of the disk, and twice the store's reserve.
   public static UndoFiles in(Path directory, StoreOptions store, InstantSource time) {
     File disk = requireNonNull(directory.toAbsolutePath().getParent()).toFile();
     LongSupplier spare =
@@ -75,13 +69,13 @@ public final class UndoFiles {
     return new UndoFiles(directory, time::millis, spare);
   }
 
-  /** Starts a new undo file for the next saved records. */
+  /// Starts a new undo file for the next saved records.
   void beginSweep() {
     current = null;
     givenUp = false;
   }
 
-  /** Saves records durably, if there is room. A failure does not stop the purge. */
+  /// Saves records durably, if there is room. A failure does not stop the purge.
   void save(List<SignedRecord> records) {
     if (givenUp || records.isEmpty()) {
       return;
@@ -127,10 +121,8 @@ public final class UndoFiles {
     }
   }
 
-  /**
-   * Creates a new undo file. Older ones are never appended to, since a crash may have torn their
-   * last record.
-   */
+  /// Creates a new undo file. Older ones are never appended to, since a crash may have torn their
+  /// last record.
   private Path create() throws IOException {
     for (long time = nowMs.getAsLong(); ; time++) {
       Path file = directory.resolve(String.format(Locale.ROOT, "%015d%s", time, SUFFIX));
@@ -141,7 +133,7 @@ public final class UndoFiles {
     }
   }
 
-  /** Lists the undo files, oldest first. */
+  /// Lists the undo files, oldest first.
   List<Path> list() throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -155,12 +147,12 @@ public final class UndoFiles {
     return String.valueOf(file.getFileName());
   }
 
-  /** Returns the total size of the undo files. */
+  /// Returns the total size of the undo files.
   long bytes() throws IOException {
     return list().stream().mapToLong(file -> file.toFile().length()).sum();
   }
 
-  /** Deletes the files that are too old, and more of them while the node needs their space. */
+  /// Deletes the files that are too old, and more of them while the node needs their space.
   void deleteDue(long confirmedMs) throws IOException {
     for (Path file : list()) {
       long createdMs = Long.parseLong(name(file).replace(SUFFIX, ""));
@@ -173,7 +165,7 @@ public final class UndoFiles {
     }
   }
 
-  /** Deletes all files. The rest of a running sweep is not saved either. */
+  /// Deletes all files. The rest of a running sweep is not saved either.
   void deleteAll() throws IOException {
     givenUp = true;
     for (Path file : list()) {

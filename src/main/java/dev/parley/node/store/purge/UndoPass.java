@@ -30,15 +30,13 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One pass over the undo files, in slices. It stores the records that no purge covers any more, and
- * deletes each file whose records are all back.
- */
+/// One pass over the undo files, in slices. It stores the records that no purge covers any more,
+/// and deletes each file whose records are all back.
 final class UndoPass {
 
   private static final Logger LOG = LoggerFactory.getLogger(UndoPass.class);
 
-  /** The records per restore step, which bounds the time spent verifying signatures. */
+  /// The records per restore step, which bounds the time spent verifying signatures.
   private static final int SLICE_RECORDS = 64;
 
   private static final int SLICE_BYTES = 1 << 20;
@@ -51,7 +49,7 @@ final class UndoPass {
   private final Purger.Writer writer;
   private final Deque<Path> files;
 
-  /** The read offset in the current undo file, and whether that file must be kept. */
+  /// The read offset in the current undo file, and whether that file must be kept.
   private long position;
 
   private boolean needed;
@@ -81,10 +79,8 @@ final class UndoPass {
     return restored;
   }
 
-  /**
-   * Whether a group's create op was restored. Its ops that were read before the create need another
-   * pass.
-   */
+  /// Whether a group's create op was restored. Its ops that were read before the create need
+  /// another pass.
   boolean restoredCreate() {
     return restoredCreate;
   }
@@ -127,7 +123,7 @@ final class UndoPass {
     return seen != null && IndexEntry.of(seen).hlc() == record.hlc();
   }
 
-  /** Reads the next records; false at the end of the file. */
+  /// Reads the next records; false at the end of the file.
   private boolean read(List<SignedRecord> records) throws IOException {
     try (FileChannel file = FileChannel.open(files.element())) {
       DataInputStream in =

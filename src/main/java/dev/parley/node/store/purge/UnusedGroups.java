@@ -19,14 +19,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/**
- * Finds the groups that a key has created and in which no other person of the network has written,
- * read or signed an op, so that an admin can name them in a purge. The response depends on what
- * this node has received, which is why no purge covers such groups by itself. For one query.
- */
+/// Finds the groups that a key has created and in which no other person of the network has written,
+/// read or signed an op, so that an admin can name them in a purge. The response depends on what
+/// this node has received, which is why no purge covers such groups by itself. For one query.
 public final class UnusedGroups {
 
-  /** A page ends after the group in which it has looked at this many chats and members. */
+  /// A page ends after the group in which it has looked at this many chats and members.
   private static final int MAX_VISITED = 10_000;
 
   private final Database database;
@@ -42,7 +40,7 @@ public final class UnusedGroups {
     this.roster = new RosterRows(database).id();
   }
 
-  /** Returns a page of a creator's unused groups; empty at a node that is not private. */
+  /// Returns a page of a creator's unused groups; empty at a node that is not private.
   public Storage.Groups page(Query.UnusedGroups asked) {
     List<Storage.Group> found = new ArrayList<>();
     if (roster == null) {

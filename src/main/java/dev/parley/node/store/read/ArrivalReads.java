@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the records of all users in the order in which they reached the node. */
+/// Reads the records of all users in the order in which they reached the node.
 final class ArrivalReads {
 
   static final int MAX_ARRIVALS_PER_PAGE = 2_048;
 
-  /** A page ends after the record that reaches this size. */
+  /// A page ends after the record that reaches this size.
   static final int MAX_CONTENT_BYTES_PER_PAGE = 512 * 1024;
 
   private final Database database;
@@ -71,7 +71,7 @@ final class ArrivalReads {
     return arrival.exportCursor(database);
   }
 
-  /** The record that is now stored under the key of an arrival; null if it was deleted. */
+  /// The record that is now stored under the key of an arrival; null if it was deleted.
   private @Nullable SignedRecord record(Arrival arrival) {
     RecordTable table = RecordTable.of(arrival.domain());
     // Between the two reads, a copy with an earlier HLC timestamp may move a message to another

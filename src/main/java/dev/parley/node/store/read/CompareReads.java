@@ -21,13 +21,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Handles one {@link Compare}. It walks as {@link MessageReads} does, and decodes no message. */
+/// Handles one [Compare]. It walks as [MessageReads] does, and decodes no message.
 final class CompareReads {
 
-  /** The fixed cost of comparing a chat, in rows: a seek, and the rows of its group. */
+  /// The fixed cost of comparing a chat, in rows: a seek, and the rows of its group.
   private static final int ROWS_PER_CHAT = 20;
 
-  /** The message bytes that count as one more row of work, since they are read from disk too. */
+  /// The message bytes that count as one more row of work, since they are read from disk too.
   private static final int BYTES_PER_ROW = 4_096;
 
   private static final int HASH_BYTES = 16;

@@ -20,10 +20,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks the preconditions of a send (optimistic concurrency): whether the sender's view of the
- * chat is current.
- */
+/// Checks the preconditions of a send (optimistic concurrency): whether the sender's view of the
+/// chat is current.
 final class ConditionReads {
 
   private final Database database;
@@ -81,9 +79,7 @@ final class ConditionReads {
     return seen != null && MessageKeys.chatOf(IndexEntry.of(seen).keyPrefix()).equals(chat);
   }
 
-  /**
-   * Whether a message is stored and not purged. A purged one is hidden even before its deletion.
-   */
+  /// Whether a message is stored and not purged. A purged one is hidden even before its deletion.
   private boolean isServed(Hash chat, Hash message) {
     if (!purged.isHiding()) {
       return has(chat, message);

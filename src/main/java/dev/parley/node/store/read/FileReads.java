@@ -17,9 +17,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Finds the live files. As for messages, each read computes whether the author could write. */
+/// Finds the live files. As for messages, each read computes whether the author could write.
 public final class FileReads {
-  /** The maximum number of files to look at for a page, live or not. */
+  /// The maximum number of files to look at for a page, live or not.
   public static final int MAX_SCANNED = 1_000;
 
   private final Database database;
@@ -34,13 +34,13 @@ public final class FileReads {
     this.purged = purged;
   }
 
-  /** Looks up a file; returns null if it is not live, or the reader is not authorized. */
+  /// Looks up a file; returns null if it is not live, or the reader is not authorized.
   @Nullable LiveFile file(Query.FileOf asked) {
     FileRecord first = files.first(asked.ref());
     return first != null && isLive(first) && mayRead(asked.reader(), first) ? live(first) : null;
   }
 
-  /** Whether a file's record is missing, rather than purged. */
+  /// Whether a file's record is missing, rather than purged.
   boolean lacksRecord(FileRef ref) {
     return files.first(ref) == null && !purged.coversFile(ref);
   }

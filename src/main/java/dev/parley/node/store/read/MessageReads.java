@@ -28,25 +28,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Reads pages of a chat's visible messages: those whose authors were allowed to write. */
+/// Reads pages of a chat's visible messages: those whose authors were allowed to write.
 final class MessageReads {
 
-  /** The maximum number of rows to read for a page, since messages of non-members are skipped. */
+  /// The maximum number of rows to read for a page, since messages of non-members are skipped.
   static final int MAX_SCANNED = 5_000;
 
-  /** A page ends at this size, so that hundreds of large messages don't fill the memory. */
+  /// A page ends at this size, so that hundreds of large messages don't fill the memory.
   private static final int MAX_BYTES = 512 << 10;
 
-  /** Reads the message of a row; null if the list leaves it out. */
+  /// Reads the message of a row; null if the list leaves it out.
   private interface RowReader {
     @Nullable Message read(byte[] key, byte[] value);
   }
 
-  /** Collects the rows of one message page. */
+  /// Collects the rows of one message page.
   interface Page {
     boolean isFull();
 
-    /** Adds the row at the iterator to the page, unless it is filtered out. */
+    /// Adds the row at the iterator to the page, unless it is filtered out.
     void add(byte[] key);
   }
 
@@ -84,10 +84,8 @@ final class MessageReads {
     }
   }
 
-  /**
-   * Reads an addressed message. Its author need not be a member, so key grants stay readable if the
-   * author's join becomes unauthorized.
-   */
+  /// Reads an addressed message. Its author need not be a member, so key grants stay readable if
+  /// the author's join becomes unauthorized.
   private @Nullable Message addressed(byte[] row, @Nullable Group group) {
     IndexedMessage held = IndexedMessage.find(database, DirectiveRows.idOf(row));
     return held == null || group != null && held.message().kind() != group.kind()
@@ -95,9 +93,7 @@ final class MessageReads {
         : held.message();
   }
 
-  /**
-   * @param keyPrefix the common prefix of the keys, which an HLC timestamp and an id follow
-   */
+  /// @param keyPrefix the common prefix of the keys, which an HLC timestamp and an id follow
   private MessagesPage page(
       RocksIterator rows,
       byte[] keyPrefix,
@@ -127,7 +123,7 @@ final class MessageReads {
     return new MessagesPage(messages, next, read);
   }
 
-  /** Walks through a range of a chat, page by page. The caller owns the iterator. */
+  /// Walks through a range of a chat, page by page. The caller owns the iterator.
   static final class Walk {
     private final RocksIterator rows;
     private final boolean ascending;
@@ -146,7 +142,7 @@ final class MessageReads {
       }
     }
 
-    /** Fills the next page, and returns its cursor; null if the range ends with it. */
+    /// Fills the next page, and returns its cursor; null if the range ends with it.
     @Nullable Bytes fill(Page page) {
       byte[] last = null;
       int scanned = 0;
@@ -166,7 +162,7 @@ final class MessageReads {
       return null;
     }
 
-    /** The key of the current row, null after the end of the range. */
+    /// The key of the current row, null after the end of the range.
     private byte @Nullable [] key() {
       if (!rows.isValid()) {
         return null;
@@ -178,15 +174,13 @@ final class MessageReads {
     }
   }
 
-  /**
-   * Whether a key has the same cursor as the previous one. Crafted ids can cause that, and a page
-   * must not end between them.
-   */
+  /// Whether a key has the same cursor as the previous one. Crafted ids can cause that, and a page
+  /// must not end between them.
   private static boolean hasCursorOf(byte[] key, byte @Nullable [] last) {
     return last != null && cursor(key).equals(cursor(last));
   }
 
-  /** The first key of the range. */
+  /// The first key of the range.
   private static byte[] low(byte[] keyPrefix, MessageRange range) {
     byte[] from = MessageKeys.at(keyPrefix, Hlc.of(range.fromMs(), 0));
     if (range.after() == null) {
@@ -199,7 +193,7 @@ final class MessageReads {
     return Arrays.compareUnsigned(from, after) > 0 ? from : after;
   }
 
-  /** The first key after the range. */
+  /// The first key after the range.
   private static byte[] high(byte[] keyPrefix, MessageRange range) {
     byte[] to = MessageKeys.at(keyPrefix, Hlc.of(range.toMs(), Hlc.MAX_LOGICAL) + 1);
     if (range.before() == null) {

@@ -20,21 +20,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/**
- * Cursors in the list of a group's ops: {@code hash[16]}, and {@code run[8] number[8]} for each
- * node. Each node numbers the ops in its own order, and a restore or a repair changes that order.
- * So a position is valid only until the store is closed; without one the list starts again, and the
- * client misses nothing.
- *
- * <p>A cursor keeps the positions at other nodes too. Otherwise a client behind a load balancer
- * would get the first page repeatedly. After the last page it also has a hash of all ops, by which
- * any node with the same ops knows that the client lacks none.
- */
+/// Cursors in the list of a group's ops: `hash[16]`, and `run[8] number[8]` for each node. Each
+/// node numbers the ops in its own order, and a restore or a repair changes that order. So a
+/// position is valid only until the store is closed; without one the list starts again, and the
+/// client misses nothing.
+///
+/// A cursor keeps the positions at other nodes too. Otherwise a client behind a load balancer would
+/// get the first page repeatedly. After the last page it also has a hash of all ops, by which any
+/// node with the same ops knows that the client lacks none.
 final class OpCursors {
 
   private static final int MAX_HASHES = 10_000;
 
-  /** A prefix of a group's op list, up to a sequence number. */
+  /// A prefix of a group's op list, up to a sequence number.
   private record Listed(Hash chat, long last) {}
 
   private final long run = new SecureRandom().nextLong();
@@ -46,16 +44,14 @@ final class OpCursors {
     this.database = database;
   }
 
-  /**
-   * The cursor after a page that more pages follow.
-   *
-   * @param before the client's cursor
-   */
+  /// The cursor after a page that more pages follow.
+  ///
+  /// @param before the client's cursor
   Bytes after(long number, @Nullable Bytes before) {
     return cursor(new byte[PART_BYTES], number, before);
   }
 
-  /** The cursor after the last page. */
+  /// The cursor after the last page.
   Bytes atEnd(Hash chat, long number, @Nullable Bytes before) {
     return cursor(hashOf(chat, number), number, before);
   }
@@ -73,7 +69,7 @@ final class OpCursors {
     return Bytes.of(Arrays.copyOf(out.array(), out.position()));
   }
 
-  /** The number of the last op that the client has; 0 if the cursor has no position here. */
+  /// The number of the last op that the client has; 0 if the cursor has no position here.
   long numberOf(@Nullable Bytes cursor) {
     for (ByteBuffer in = positions(cursor); in.hasRemaining(); ) {
       boolean isOwn = in.getLong() == run;
@@ -85,7 +81,7 @@ final class OpCursors {
     return 0;
   }
 
-  /** Whether this node lists an op that the client may lack. */
+  /// Whether this node lists an op that the client may lack.
   boolean isBehind(Hash chat, Bytes cursor) {
     long last = lastNumber(chat);
     return last > numberOf(cursor) && !Keys.startsWith(cursor.view(), hashOf(chat, last));

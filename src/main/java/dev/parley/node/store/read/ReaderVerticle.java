@@ -13,10 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Serves database queries from the event bus, for the HTTP API and for anti-entropy sync. It blocks
- * on a worker thread, so there is one instance for each concurrent query.
- */
+/// Serves database queries from the event bus, for the HTTP API and for anti-entropy sync. It
+/// blocks on a worker thread, so there is one instance for each concurrent query.
 public final class ReaderVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReaderVerticle.class);
@@ -55,10 +53,8 @@ public final class ReaderVerticle extends VerticleBase {
     }
   }
 
-  /**
-   * Logs a failed query: bugs with a stack trace, and recurring corruption errors at a limited
-   * rate.
-   */
+  /// Logs a failed query: bugs with a stack trace, and recurring corruption errors at a limited
+  /// rate.
   private void log(Query<?> query, RuntimeException failure) {
     String name = query.getClass().getSimpleName();
     if (!(failure instanceof StoreException)) {

@@ -13,10 +13,8 @@ import dev.parley.protocol.records.Domain;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Reads encoded records by key, in the given order, up to a number of bytes but at least one. It
- * reads several at once, which takes half the time.
- */
+/// Reads encoded records by key, in the given order, up to a number of bytes but at least one. It
+/// reads several at once, which takes half the time.
 final class RecordReader {
 
   private static final int BATCH_SIZE = 64;
@@ -39,7 +37,7 @@ final class RecordReader {
     this.maxBytes = maxBytes;
   }
 
-  /** Adds a key, whose record may be missing; false if the limit is reached. */
+  /// Adds a key, whose record may be missing; false if the limit is reached.
   boolean add(Hash key) {
     asked++;
     unread.add(key);
@@ -49,7 +47,7 @@ final class RecordReader {
     return !cut;
   }
 
-  /** Returns the number of requested keys. */
+  /// Returns the number of requested keys.
   int asked() {
     return asked;
   }

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.rocksdb.RocksIterator;
 
-/** The records of a database at one moment, also of a running node. It changes no file. */
+/// The records of a database at one moment, also of a running node. It changes no file.
 public final class RecordSnapshot implements AutoCloseable {
 
   private final Database database;
@@ -39,25 +39,23 @@ public final class RecordSnapshot implements AutoCloseable {
     return new RecordSnapshot(DatabaseDirectory.openSnapshot(options, Column.LAYOUT));
   }
 
-  /** The number of records, including purged ones that are not deleted yet. */
+  /// The number of records, including purged ones that are not deleted yet.
   public long count() {
     return SyncIndex.read(database).counts().total();
   }
 
-  /** Returns the arrival log's cursor after the newest record of this snapshot. */
+  /// Returns the arrival log's cursor after the newest record of this snapshot.
   public String cursor() {
     return requireNonNull(ArrivalLog.last(database)).exportCursor(database);
   }
 
-  /** Returns the warnings about known database corruption. */
+  /// Returns the warnings about known database corruption.
   public List<Warning> warnings() {
     return database.damage().warnings();
   }
 
-  /**
-   * Passes on all records that are not purged, each after those that it depends on: the roster, the
-   * other ops, identities, read positions, files, messages.
-   */
+  /// Passes on all records that are not purged, each after those that it depends on: the roster,
+  /// the other ops, identities, read positions, files, messages.
   public void forEach(Consumer<SignedRecord> action) {
     Purges purges = Purges.of(new RosterRows(database));
     PurgeFilter context = new PurgeFilter(database);
@@ -78,7 +76,7 @@ public final class RecordSnapshot implements AutoCloseable {
     }
   }
 
-  /** Visits ops in timestamp order, in which few ops precede their ancestors. */
+  /// Visits ops in timestamp order, in which few ops precede their ancestors.
   private void ops(Predicate<Hash> chats, Consumer<SignedRecord> action) {
     RecordTable table = RecordTable.of(Domain.MEMBERS);
     try (RocksIterator rows = database.scanOnce(Column.TIMELINE)) {

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a private network's admins and nodes, for the disaster recovery checks. Thread-safe. */
+/// Reads a private network's admins and nodes, for the disaster recovery checks. Thread-safe.
 final class RecoveryReads {
 
   private record AdminCount(long rosterVersion, int admins) {}
@@ -27,7 +27,7 @@ final class RecoveryReads {
   private final RosterRows rows;
   private final Function<Address, Identity> identities;
 
-  /** The admin count, cached per roster version, since counting scans all members. */
+  /// The admin count, cached per roster version, since counting scans all members.
   private volatile AdminCount counted = new AdminCount(-1, 0);
 
   RecoveryReads(Database database, RosterTracker tracker, Function<Address, Identity> identities) {

@@ -17,10 +17,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reports storage usage by author. The cost grows with the roster, the listed groups and the result
- * size, but not with the number of strangers, of whom there may be millions.
- */
+/// Reports storage usage by author. The cost grows with the roster, the listed groups and the
+/// result size, but not with the number of strangers, of whom there may be millions.
 final class StorageReads {
 
   private final AuthorBytes authors;
@@ -33,7 +31,7 @@ final class StorageReads {
     roster = new RosterRows(database);
   }
 
-  /** Returns a user's quota usage, including that of the user's earlier keys. */
+  /// Returns a user's quota usage, including that of the user's earlier keys.
   long storedBy(Address user) {
     return authors.of(user)
         + roster.retired().earlierKeys(user).stream().mapToLong(authors::of).sum();
@@ -67,10 +65,8 @@ final class StorageReads {
         total, Math.max(0, total - known), listed.stream().map(this::author).toList());
   }
 
-  /**
-   * Returns the open links whose storage is not attributed to strangers, although they are not in
-   * the roster. Their keys are public, so one that stores too much is excluded.
-   */
+  /// Returns the open links whose storage is not attributed to strangers, although they are not in
+  /// the roster. Their keys are public, so one that stores too much is excluded.
   private Set<Address> openLinks() {
     return listedGroups
         .linkKeys()
@@ -83,10 +79,8 @@ final class StorageReads {
     return only == null ? !isLeftOut(key, authors.of(key)) : roster.statusOf(key) == only;
   }
 
-  /**
-   * Whether to omit an invite link's or a removed node's key, which has signed records but is no
-   * former member.
-   */
+  /// Whether to omit an invite link's or a removed node's key, which has signed records but is no
+  /// former member.
   private boolean isLeftOut(Address key, long bytes) {
     return bytes < Storage.ORDINARY_JOIN_BYTES && roster.isFormerLinkOrNode(key);
   }

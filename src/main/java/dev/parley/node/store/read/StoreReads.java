@@ -66,18 +66,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Handles queries to the store. Blocks on disk I/O. */
+/// Handles queries to the store. Blocks on disk I/O.
 public final class StoreReads {
 
-  /** The limit on the terms in a page of ops, which group pictures can make large. */
+  /// The limit on the terms in a page of ops, which group pictures can make large.
   private static final int MAX_TERMS_BYTES_PER_PAGE = 512 * 1024;
 
-  /** The maximum number of former members to skip for a page, which limits the work of a read. */
+  /// The maximum number of former members to skip for a page, which limits the work of a read.
   static final int MAX_FORMER_MEMBERS = 2_000;
 
-  /**
-   * The highest admin rank that is reported, since ranking all admins would make a page expensive.
-   */
+  /// The highest admin rank that is reported, since ranking all admins would make a page expensive.
   static final int MAX_RANK = 1_000;
 
   final QueryHandlers handlers = new QueryHandlers();
@@ -206,10 +204,8 @@ public final class StoreReads {
         user, query.writes().stream().filter(write -> !has(user, write)).toList());
   }
 
-  /**
-   * Whether a user's write is visible. Another user's record is reported as missing, to prevent
-   * probing.
-   */
+  /// Whether a user's write is visible. Another user's record is reported as missing, to prevent
+  /// probing.
   private boolean has(Address user, Query.Write write) {
     RecordReader reader = new RecordReader(database, write.domain(), Integer.MAX_VALUE, purged);
     reader.add(write.key());
@@ -238,7 +234,7 @@ public final class StoreReads {
             .toList());
   }
 
-  /** Whether a message is stored, and the user is its author or an admin of its group. */
+  /// Whether a message is stored, and the user is its author or an admin of its group.
   private boolean isConfirmedTo(Address user, Hash id) {
     byte[] seen = database.get(Column.SEEN_MSG, id.view());
     if (seen == null) {
@@ -349,7 +345,7 @@ public final class StoreReads {
         group.group().kind(), group.group().title(), group.heads(), members, next);
   }
 
-  /** The ranks of the admins among {@code members}: 1 for the most senior one of the group. */
+  /// The ranks of the admins among `members`: 1 for the most senior one of the group.
   private Map<Address, Integer> ranks(Hash chat, Map<Address, MemberRow> members) {
     long admins = members.values().stream().filter(MemberRow::isAdmin).count();
     Map<Address, Integer> ranks = new HashMap<>();

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
-/** Handles the queries of sync: digests of ranges, and records. */
+/// Handles the queries of sync: digests of ranges, and records.
 public final class SyncReads {
 
   final QueryHandlers handlers = new QueryHandlers();
@@ -78,7 +78,7 @@ public final class SyncReads {
     return new SyncResponse.ShortKeys(keys.build().toArray(), !all);
   }
 
-  /** Looks up records by short key. The scan stops once all are found. */
+  /// Looks up records by short key. The scan stops once all are found.
   private SyncResponse.Records byShortKey(SyncQuery.ByShortKey asked) {
     SipHash hash = new SipHash(asked.salt().view());
     long[] wanted = asked.shortKeys().clone();
@@ -96,7 +96,7 @@ public final class SyncReads {
     return new SyncResponse.Records(answer.records(), more);
   }
 
-  /** Scans at most {@link SyncQuery#MAX_SCANNED} items; true if it has reached the end. */
+  /// Scans at most [SyncQuery#MAX_SCANNED] items; true if it has reached the end.
   private boolean scanLimited(Domain domain, List<Range> ranges, Predicate<byte[]> each) {
     int[] scanned = {0};
     try (TimelineScan timeline = new TimelineScan(database, domain)) {

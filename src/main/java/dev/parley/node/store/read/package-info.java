@@ -1,4 +1,4 @@
-/** The read path: worker verticles that answer queries from the database. */
+/// The read path: worker verticles that answer queries from the database.
 @NullMarked
 package dev.parley.node.store.read;
 

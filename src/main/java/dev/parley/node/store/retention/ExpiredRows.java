@@ -11,17 +11,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/**
- * Finds the oldest rows of an index whose keys are {@code first[1] time[8] id[32]}. Confined to the
- * writer's thread.
- */
+/// Finds the oldest rows of an index whose keys are `first[1] time[8] id[32]`. Confined to the
+/// writer's thread.
 final class ExpiredRows {
 
   private final Database database;
   private final Column column;
   private final byte first;
 
-  /** The last row that the expiry scan has returned or skipped. */
+  /// The last row that the expiry scan has returned or skipped.
   private byte @Nullable [] cursor;
 
   ExpiredRows(Database database, Column column, int first) {
@@ -30,12 +28,12 @@ final class ExpiredRows {
     this.first = (byte) first;
   }
 
-  /** The keys of the oldest rows before a time. The caller deletes them, or rewinds. */
+  /// The keys of the oldest rows before a time. The caller deletes them, or rewinds.
   List<byte[]> next(long before, int limit) {
     return next(before, limit, _ -> true);
   }
 
-  /** Returns the oldest rows that pass a filter. The others are skipped until the next rewind. */
+  /// Returns the oldest rows that pass a filter. The others are skipped until the next rewind.
   List<byte[]> next(long before, int limit, Predicate<byte[]> filter) {
     byte[] end = at(before);
     List<byte[]> found = new ArrayList<>();
@@ -59,14 +57,14 @@ final class ExpiredRows {
     return ByteBuffer.allocate(1 + Long.BYTES).put(first).putLong(time).array();
   }
 
-  /** Notes a new record. It can be older than deleted ones if the clock was set back. */
+  /// Notes a new record. It can be older than deleted ones if the clock was set back.
   void stored(long time) {
     if (cursor != null && time <= Keys.longAt(cursor, 1)) {
       rewind();
     }
   }
 
-  /** Resets the search to the oldest row. */
+  /// Resets the search to the oldest row.
   void rewind() {
     cursor = null;
   }

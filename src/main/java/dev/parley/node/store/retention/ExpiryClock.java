@@ -21,28 +21,26 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The clock by which records expire: the wall clock, unless that has jumped. Expired records are
- * lost, so a jump of more than a day must be confirmed by the clocks of most peers, or by a week of
- * running. Until then this clock continues as if there had been no jump.
- *
- * <p>The time is stored in the database, so that jumps while the node is off are detected, too.
- * Thread-safe.
- */
+/// The clock by which records expire: the wall clock, unless that has jumped. Expired records are
+/// lost, so a jump of more than a day must be confirmed by the clocks of most peers, or by a week
+/// of running. Until then this clock continues as if there had been no jump.
+///
+/// The time is stored in the database, so that jumps while the node is off are detected, too.
+/// Thread-safe.
 public final class ExpiryClock {
 
   private static final Logger LOG = LoggerFactory.getLogger(ExpiryClock.class);
 
-  /** The largest jump that needs no confirmation. Machines are switched off for a night. */
+  /// The largest jump that needs no confirmation. Machines are switched off for a night.
   static final long MAX_JUMP_MS = Hlc.DAY_MS;
 
-  /** After this time a jump is accepted without confirmation; otherwise the disk would fill. */
+  /// After this time a jump is accepted without confirmation; otherwise the disk would fill.
   static final long CONFIRMED_AFTER_MS = 7 * Hlc.DAY_MS;
 
-  /** The largest difference to peers that still confirms the time. */
+  /// The largest difference to peers that still confirms the time.
   private static final long AGREEMENT_MS = 3_600_000;
 
-  /** The interval at which the time is stored: about an hour. */
+  /// The interval at which the time is stored: about an hour.
   private static final long STORED_EVERY_MS = 3_700_000;
 
   private static final byte[] NOTE = "clock".getBytes(StandardCharsets.US_ASCII);
@@ -54,20 +52,18 @@ public final class ExpiryClock {
   private final boolean isNew;
   private final long latestAtStartMs;
 
-  /** The expected wall time without a jump. */
+  /// The expected wall time without a jump.
   private long expectedMs;
 
-  /** How long the node has run since the jump, across restarts. */
+  /// How long the node has run since the jump, across restarts.
   private long unconfirmedMs;
 
   private boolean unconfirmed;
   private long lastNanos;
 
-  /**
-   * @param nanoTime a monotonic clock, such as {@link System#nanoTime}
-   * @param newestMs the time of the newest record, 0 if there is none; used if the database has no
-   *     stored time
-   */
+  /// @param nanoTime a monotonic clock, such as [System#nanoTime]
+  /// @param newestMs the time of the newest record, 0 if there is none; used if the database has no
+  ///   stored time
   public ExpiryClock(
       Database database,
       InstantSource wall,
@@ -93,7 +89,7 @@ public final class ExpiryClock {
     nowMs();
   }
 
-  /** The confirmed time, by which records may be deleted. */
+  /// The confirmed time, by which records may be deleted.
   public synchronized long nowMs() {
     long nanos = nanoTime.getAsLong();
     long passed = TimeUnit.NANOSECONDS.toMillis(nanos - lastNanos);
@@ -117,26 +113,24 @@ public final class ExpiryClock {
     return Math.min(wallMs, expectedMs);
   }
 
-  /** Whether the database had no stored time: it is new, or was only open for a short time. */
+  /// Whether the database had no stored time: it is new, or was only open for a short time.
   public boolean isNew() {
     return isNew;
   }
 
-  /** The latest possible time now. Later timestamps come from a clock that was ahead. */
+  /// The latest possible time now. Later timestamps come from a clock that was ahead.
   public synchronized long latestMs() {
     nowMs();
     return Math.max(wall.millis(), expectedMs);
   }
 
-  /**
-   * The latest possible time at the start, also if the clock was set back since the last run. Later
-   * timestamps come from a clock that was ahead.
-   */
+  /// The latest possible time at the start, also if the clock was set back since the last run.
+  /// Later timestamps come from a clock that was ahead.
   public long latestAtStartMs() {
     return latestAtStartMs;
   }
 
-  /** Subscribes to the clocks of peers on the event bus. */
+  /// Subscribes to the clocks of peers on the event bus.
   public MessageConsumer<PeerClocks> listen(Vertx vertx, Addresses addresses) {
     return vertx
         .eventBus()
@@ -144,7 +138,7 @@ public final class ExpiryClock {
         .handler(message -> compare(message.body()));
   }
 
-  /** Compares the time with the clocks of peers. */
+  /// Compares the time with the clocks of peers.
   public synchronized void compare(PeerClocks clocks) {
     if (clocks.mostWithin(AGREEMENT_MS)) {
       accept(wall.millis());
@@ -168,7 +162,7 @@ public final class ExpiryClock {
     }
   }
 
-  /** Persists the expiry clock. Confined to the writer's thread. */
+  /// Persists the expiry clock. Confined to the writer's thread.
   public void store() throws RocksDBException {
     // Write outside the lock, which event loops may be waiting for.
     database.metadata(NOTE, note());
@@ -179,7 +173,7 @@ public final class ExpiryClock {
     return ByteBuffer.allocate(2 * Long.BYTES).putLong(expectedMs).putLong(unconfirmedMs).array();
   }
 
-  /** Stores the time before the database is closed; failures are only logged. */
+  /// Stores the time before the database is closed; failures are only logged.
   public void storeBeforeClosing() {
     try {
       store();
@@ -220,10 +214,8 @@ public final class ExpiryClock {
         what);
   }
 
-  /**
-   * Formats a duration, rounded to the nearest unit, since a wrong time zone measures a little less
-   * than full hours.
-   */
+  /// Formats a duration, rounded to the nearest unit, since a wrong time zone measures a little
+  /// less than full hours.
   private static String duration(long millis) {
     long seconds = Math.round(Math.abs(millis) / 1_000.0);
     if (seconds < 120) {

@@ -16,10 +16,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/** A message in the store, with its entry in the index by id. */
+/// A message in the store, with its entry in the index by id.
 public record IndexedMessage(Message message, IndexEntry seen) {
 
-  /** Looks up a message by id. One in a corrupt table is treated as missing. */
+  /// Looks up a message by id. One in a corrupt table is treated as missing.
   public static @Nullable IndexedMessage find(Database database, Hash id) {
     byte[] entry = database.getReadable(Column.SEEN_MSG, List.of(id.view())).getFirst();
     if (entry == null) {
@@ -31,7 +31,7 @@ public record IndexedMessage(Message message, IndexEntry seen) {
     return value == null ? null : new IndexedMessage(MessageValue.read(key, value), seen);
   }
 
-  /** Deletes the message with all its rows. It may write the batch first. */
+  /// Deletes the message with all its rows. It may write the batch first.
   public void delete(Batch batch, InboxRows inbox) throws RocksDBException {
     byte[] key = MessageKeys.of(message.key(), seen);
     try {

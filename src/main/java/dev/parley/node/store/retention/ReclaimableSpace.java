@@ -17,28 +17,26 @@ import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.RocksDBException;
 
-/**
- * The disk space that deleted messages still take, and the compaction that frees it. The amount is
- * stored in the database, so a compaction that was due before a crash is due after it.
- *
- * <p>Every table holds some messages of every day, so freeing one day rewrites nearly all tables.
- * That is why the waste may grow to a share of the store first.
- */
+/// The disk space that deleted messages still take, and the compaction that frees it. The amount is
+/// stored in the database, so a compaction that was due before a crash is due after it.
+///
+/// Every table holds some messages of every day, so freeing one day rewrites nearly all tables.
+/// That is why the waste may grow to a share of the store first.
 public final class ReclaimableSpace {
 
   private static final byte[] KEY = "waste".getBytes(StandardCharsets.US_ASCII);
 
   private static final String TABLE_BYTES = "rocksdb.live-sst-files-size";
 
-  /** The size up to which rewriting a store takes only minutes. */
+  /// The size up to which rewriting a store takes only minutes.
   private static final long LARGE_STORE_BYTES = 32L << 30;
 
-  /** A smaller store may waste a 50th of its size: less than one day of the default retention. */
+  /// A smaller store may waste a 50th of its size: less than one day of the default retention.
   private static final int SMALL_STORE_DIVISOR = 50;
 
   private static final int LARGE_STORE_DIVISOR = 8;
 
-  /** The columns in which expiry deletes rows. */
+  /// The columns in which expiry deletes rows.
   private static final List<Column> COLUMNS =
       List.of(
           Column.MESSAGES,
@@ -51,13 +49,13 @@ public final class ReclaimableSpace {
 
   private ReclaimableSpace() {}
 
-  /** The estimated size of the messages that were deleted since the last compaction. */
+  /// The estimated size of the messages that were deleted since the last compaction.
   public static long bytes(Database database) {
     byte[] stored = database.metadata(KEY);
     return stored == null ? 0 : Keys.longAt(stored, 0);
   }
 
-  /** Adjusts the persisted amount of reclaimable space. Confined to the writer's thread. */
+  /// Adjusts the persisted amount of reclaimable space. Confined to the writer's thread.
   public static void add(Database database, long bytes) throws RocksDBException {
     if (bytes != 0) {
       long sum = bytes(database) + bytes;
@@ -65,18 +63,16 @@ public final class ReclaimableSpace {
     }
   }
 
-  /** Whether the reclaimable space justifies compacting a store of this size. */
+  /// Whether the reclaimable space justifies compacting a store of this size.
   public static boolean isTooMuch(long wasteBytes, long storeBytes) {
     int divisor = storeBytes <= LARGE_STORE_BYTES ? SMALL_STORE_DIVISOR : LARGE_STORE_DIVISOR;
     return wasteBytes > storeBytes / divisor;
   }
 
-  /**
-   * Compacts the tables that hold deleted rows. Blocks, while reads and writes continue. Damaged
-   * columns are left out: a compaction that fails at the damage would stop all writes.
-   *
-   * @param stopped ends the work early; a running compaction must be aborted, too
-   */
+  /// Compacts the tables that hold deleted rows. Blocks, while reads and writes continue. Damaged
+  /// columns are left out: a compaction that fails at the damage would stop all writes.
+  ///
+  /// @param stopped ends the work early; a running compaction must be aborted, too
   public static void free(Database database, BooleanSupplier stopped) throws RocksDBException {
     // A purge deletes rows in all columns.
     List<Column> columns = PurgedRows.count(database) > 0 ? List.of(Column.values()) : COLUMNS;
@@ -86,12 +82,10 @@ public final class ReclaimableSpace {
     }
   }
 
-  /**
-   * Compacts all tables, including the last level.
-   *
-   * @param percent receives the progress before each column family
-   * @throws StoreException if a corrupt column family was skipped
-   */
+  /// Compacts all tables, including the last level.
+  ///
+  /// @param percent receives the progress before each column family
+  /// @throws StoreException if a corrupt column family was skipped
   public static void freeAll(Database database, BooleanSupplier stopped, IntConsumer percent)
       throws RocksDBException {
     database.flush();

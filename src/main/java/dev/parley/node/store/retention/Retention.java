@@ -34,54 +34,43 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/**
- * Deletes the messages and file records that are older than their retention period, oldest first,
- * and the messages whose {@code until} has passed. Any thread may ask for the cutoff; the rest is
- * for the writer's thread.
- */
+/// Deletes the messages and file records that are older than their retention period, oldest first,
+/// and the messages whose `until` has passed. Any thread may ask for the cutoff; the rest is for
+/// the writer's thread.
 public final class Retention {
 
-  /**
-   * One in this many deletions also writes range tombstones, so that reads jump over long runs of
-   * deleted rows. More of them would slow down all reads until the next flush.
-   */
+  /// One in this many deletions also writes range tombstones, so that reads jump over long runs of
+  /// deleted rows. More of them would slow down all reads until the next flush.
   private static final int RANGE_EVERY = 1_024;
 
-  /** The size of a message without its content, and of its rows in the indexes. */
+  /// The size of a message without its content, and of its rows in the indexes.
   private static final int ROW_BYTES = 380;
 
-  /**
-   * How much longer a private node keeps addressed messages. They carry the chat keys, and a key is
-   * written with for up to 30 days.
-   */
+  /// How much longer a private node keeps addressed messages. They carry the chat keys, and a key
+  /// is written with for up to 30 days.
   private static final Duration ADDRESSED_EXTENSION = Duration.ofDays(31);
 
   private final Database database;
   private final @Nullable Function<Domain, Duration> window;
   private final @Nullable ExpiryClock time;
 
-  /**
-   * Randomizes when range tombstones are written. A counter would always miss the same one of two
-   * alternating chats.
-   */
+  /// Randomizes when range tombstones are written. A counter would always miss the same one of two
+  /// alternating chats.
   private final SplittableRandom random = new SplittableRandom(0);
 
   private final Duration addressedExtension;
   private final ExpiredRows messages;
 
-  /**
-   * The expiry scan for unaddressed messages, which runs ahead of {@link #messages} in the same
-   * index.
-   */
+  /// The expiry scan for unaddressed messages, which runs ahead of [#messages] in the same index.
   private final ExpiredRows unaddressed;
 
   private final ExpiredRows files;
   private final ExpiredRows disappeared;
 
-  /** The whole hour up to which the last deletion has looked for disappeared messages. */
+  /// The whole hour up to which the last deletion has looked for disappeared messages.
   private long disappearedUpTo;
 
-  /** How many records one call deletes, and the chats of the messages among them. */
+  /// How many records one call deletes, and the chats of the messages among them.
   public record Expired(int count, Set<Hash> chats) {}
 
   private Retention(
@@ -97,7 +86,7 @@ public final class Retention {
     this.disappeared = new ExpiredRows(database, Column.DIRECTIVES, DirectiveRows.UNTIL);
   }
 
-  /** The retention of a private node's roster, or else that of the options. */
+  /// The retention of a private node's roster, or else that of the options.
   public static Retention of(Database database, RosterTracker roster, ExpiryClock time) {
     if (roster.current().id() == null) {
       StoreOptions options = database.options();
@@ -120,10 +109,8 @@ public final class Retention {
     return new Retention(database, null, null);
   }
 
-  /**
-   * The time before which all records are deleted and refused; 0 for none. Anti-entropy sync
-   * compares the records from this time on.
-   */
+  /// The time before which all records are deleted and refused; 0 for none. Anti-entropy sync
+  /// compares the records from this time on.
   public long cutoffMs(Domain domain) {
     return cutoffMs(domain, domain == Domain.MESSAGES ? addressedExtension : Duration.ZERO);
   }
@@ -138,12 +125,12 @@ public final class Retention {
     return Hlc.of(cutoffMs(Domain.MESSAGES, Duration.ZERO), 0);
   }
 
-  /** The time by which records expire; empty for a retention without limit. */
+  /// The time by which records expire; empty for a retention without limit.
   public OptionalLong confirmedMs() {
     return time == null ? OptionalLong.empty() : OptionalLong.of(time.nowMs());
   }
 
-  /** Whether a message is deleted and refused although it is not before the cutoff. */
+  /// Whether a message is deleted and refused although it is not before the cutoff.
   public boolean hasExpired(Message message) {
     boolean isStamped = message.hlc() != 0;
     return time != null
@@ -153,36 +140,34 @@ public final class Retention {
                 && message.hlc() < unaddressedCutoff());
   }
 
-  /**
-   * The time until the next whole hour, at which messages disappear. It is 1 if an hour has begun
-   * since the last deletion looked at the clock.
-   */
+  /// The time until the next whole hour, at which messages disappear. It is 1 if an hour has begun
+  /// since the last deletion looked at the clock.
   public long msToNextHour() {
     long left = disappearedUpTo + Hlc.HOUR_MS - requireNonNull(time).nowMs();
     return Math.clamp(left, 1, Hlc.HOUR_MS);
   }
 
-  /** Returns the current retention of messages or files in days; 0 means forever. */
+  /// Returns the current retention of messages or files in days; 0 means forever.
   public long days(Domain domain) {
     long days = requireNonNull(window).apply(domain).toDays();
     return days == RetentionDays.FOREVER ? 0 : days;
   }
 
-  /** Persists the expiry clock. */
+  /// Persists the expiry clock.
   public void storeTime() throws RocksDBException {
     if (time != null) {
       time.store();
     }
   }
 
-  /** Stores the time before the database is closed; failures are only logged. */
+  /// Stores the time before the database is closed; failures are only logged.
   public void storeTimeBeforeClosing() {
     if (time != null) {
       time.storeBeforeClosing();
     }
   }
 
-  /** Adds the deletion of at most {@code limit} expired records to an empty batch. */
+  /// Adds the deletion of at most `limit` expired records to an empty batch.
   public Expired expire(Batch batch, InboxRows inbox, int limit) throws RocksDBException {
     Set<Hash> chats = new HashSet<>();
     int count = expireDisappeared(batch, inbox, limit, chats);
@@ -223,11 +208,9 @@ public final class Retention {
         || !MessageKeys.isAddressed(MessageKeys.of(idOf(row), IndexEntry.of(entry)));
   }
 
-  /**
-   * Deletes messages, and returns their number.
-   *
-   * @param areOldest whether no earlier row of the timeline stays
-   */
+  /// Deletes messages, and returns their number.
+  ///
+  /// @param areOldest whether no earlier row of the timeline stays
   private int deleteMessages(
       Batch batch, InboxRows inbox, List<byte[]> rows, boolean areOldest, Set<Hash> chats)
       throws RocksDBException {
@@ -257,7 +240,7 @@ public final class Retention {
     return rows.size();
   }
 
-  /** Deletes at most {@code limit} records of files; returns how many. */
+  /// Deletes at most `limit` records of files; returns how many.
   private int expireFiles(Batch batch, int limit) throws RocksDBException {
     List<byte[]> rows = files.next(Hlc.of(cutoffMs(Domain.FILES), 0), limit);
     FileRows stored = new FileRows(database);
@@ -274,7 +257,7 @@ public final class Retention {
     return rows.size();
   }
 
-  /** Deletes the message of a row of the timeline, and returns its key. */
+  /// Deletes the message of a row of the timeline, and returns its key.
   private byte[] delete(Batch batch, byte[] row, IndexEntry seen, boolean isOldest)
       throws RocksDBException {
     Hash id = idOf(row);
@@ -298,7 +281,7 @@ public final class Retention {
     return key;
   }
 
-  /** Rewinds the expiry scans if a new record precedes their position. */
+  /// Rewinds the expiry scans if a new record precedes their position.
   public void stored(SignedRecord record, long hlc) {
     if (record.domain().expires()) {
       (record.domain() == Domain.FILES ? files : messages).stored(hlc);
@@ -311,7 +294,7 @@ public final class Retention {
     }
   }
 
-  /** Lets the next deletion search from the beginning, as it must after a failed write. */
+  /// Lets the next deletion search from the beginning, as it must after a failed write.
   public void rewind() {
     messages.rewind();
     unaddressed.rewind();

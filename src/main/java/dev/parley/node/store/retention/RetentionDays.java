@@ -17,25 +17,23 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A private node's effective retention for messages or files: the longest that the roster has set
- * at this node in the last week. This grace period lets admins revert a mistake before data is
- * lost. Any thread may read; only the writer's thread reports changes.
- */
+/// A private node's effective retention for messages or files: the longest that the roster has set
+/// at this node in the last week. This grace period lets admins revert a mistake before data is
+/// lost. Any thread may read; only the writer's thread reports changes.
 final class RetentionDays {
 
-  /** The number of days that represents unlimited retention. */
+  /// The number of days that represents unlimited retention.
   static final long FOREVER = 1L << 30;
 
-  /** How long the previous retention stays in force after it is shortened. */
+  /// How long the previous retention stays in force after it is shortened.
   static final long GRACE_MS = 7 * Hlc.DAY_MS;
 
   private static final Logger LOG = LoggerFactory.getLogger(RetentionDays.class);
 
-  /** The end of a grace period is rounded up to this, which bounds their number. */
+  /// The end of a grace period is rounded up to this, which bounds their number.
   private static final long STEP_MS = 3_600_000;
 
-  /** A retention in days, and until when it is in force. */
+  /// A retention in days, and until when it is in force.
   private record Period(long days, long untilMs) {}
 
   private final Database database;
@@ -43,14 +41,12 @@ final class RetentionDays {
   private final byte[] key;
   private final LongSupplier nowMs;
 
-  /** The earlier settings, the longest first, and then the current one. Empty if none is known. */
+  /// The earlier settings, the longest first, and then the current one. Empty if none is known.
   private volatile List<Period> periods;
 
   private volatile boolean hasRoster;
 
-  /**
-   * @param nowMs a clock that does not jump ahead: see {@link ExpiryClock}
-   */
+  /// @param nowMs a clock that does not jump ahead: see [ExpiryClock]
   RetentionDays(Database database, Domain domain, LongSupplier nowMs) {
     this.domain = domain;
     this.key = (domain.kind() + " days").getBytes(StandardCharsets.US_ASCII);
@@ -59,7 +55,7 @@ final class RetentionDays {
     periods = decode(database.metadata(key));
   }
 
-  /** Returns the effective retention in days. Nothing expires until the roster is known. */
+  /// Returns the effective retention in days. Nothing expires until the roster is known.
   long inForce() {
     if (!hasRoster) {
       return FOREVER;
@@ -73,7 +69,7 @@ final class RetentionDays {
     return FOREVER;
   }
 
-  /** Applies the roster's retention setting. Call it at startup, and after each roster change. */
+  /// Applies the roster's retention setting. Call it at startup, and after each roster change.
   void update(RosterSummary roster) {
     if (roster.root() != null) {
       NetworkSettings settings = roster.settings();

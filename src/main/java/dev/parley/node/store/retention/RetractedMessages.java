@@ -7,17 +7,15 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.rocksdb.RocksDBException;
 
-/**
- * Counts the messages that were deleted by a timer or by their authors, and that the tables may
- * still hold. Their chat keys never expire, so a compaction must remove them from the disk, and
- * from later backups, however little space that frees. Confined to the writer's thread.
- */
+/// Counts the messages that were deleted by a timer or by their authors, and that the tables may
+/// still hold. Their chat keys never expire, so a compaction must remove them from the disk, and
+/// from later backups, however little space that frees. Confined to the writer's thread.
 public final class RetractedMessages {
 
   private static final byte[] COUNT = "retracted".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] COMPACTED_AT = "compacted".getBytes(StandardCharsets.US_ASCII);
 
-  /** The minimum time between compactions for this reason, each of which rewrites most tables. */
+  /// The minimum time between compactions for this reason, each of which rewrites most tables.
   private static final long INTERVAL_MS = Hlc.DAY_MS;
 
   private RetractedMessages() {}
@@ -36,7 +34,7 @@ public final class RetractedMessages {
     return count(database) > 0 && Math.abs(nowMs - read(database, COMPACTED_AT)) >= INTERVAL_MS;
   }
 
-  /** Records a finished compaction, given the count and the time at its start. */
+  /// Records a finished compaction, given the count and the time at its start.
   public static void compacted(Database database, long messages, long startedMs)
       throws RocksDBException {
     if (messages != 0) {

@@ -1,4 +1,4 @@
-/** Deletes records that are older than the retention period, and reclaims their disk space. */
+/// Deletes records that are older than the retention period, and reclaims their disk space.
 @NullMarked
 package dev.parley.node.store.retention;
 

@@ -11,34 +11,32 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
-/**
- * The arrival log: the order in which new records reached the node. Each record gets a row, in the
- * same write as the record. Event streams are resumed from this log.
- */
+/// The arrival log: the order in which new records reached the node. Each record gets a row, in the
+/// same write as the record. Event streams are resumed from this log.
 public final class ArrivalLog {
 
-  /** How many of the newest arrivals are kept. */
+  /// How many of the newest arrivals are kept.
   public static final int KEPT = 1 << 20;
 
-  /** Older arrivals are deleted in chunks of this size. */
+  /// Older arrivals are deleted in chunks of this size.
   private static final int CHUNK = 1 << 16;
 
   private final Database database;
   private long newest;
 
-  /** Continues the numbering after the newest row. Only the writer may create an instance. */
+  /// Continues the numbering after the newest row. Only the writer may create an instance.
   public ArrivalLog(Database database) {
     this.database = database;
     rewind();
   }
 
-  /** Continues after the newest row that is written, so that discarded rows leave no gap. */
+  /// Continues after the newest row that is written, so that discarded rows leave no gap.
   void rewind() {
     Arrival last = last(database);
     newest = last == null ? 0 : last.number();
   }
 
-  /** Gives a new database its first row, so that there is a cursor before anything arrives. */
+  /// Gives a new database its first row, so that there is a cursor before anything arrives.
   public static void begin(Database database) {
     if (last(database) == null) {
       byte[] unique = new byte[Hash.LENGTH];
@@ -54,7 +52,7 @@ public final class ArrivalLog {
     }
   }
 
-  /** Adds the row of a record that is written with the same batch. */
+  /// Adds the row of a record that is written with the same batch.
   public void add(WriteBatch batch, Domain domain, Hash key, long version, long tag, long other)
       throws RocksDBException {
     newest++;
@@ -66,7 +64,7 @@ public final class ArrivalLog {
     }
   }
 
-  /** The newest arrival, null in a new database. */
+  /// The newest arrival, null in a new database.
   public static @Nullable Arrival last(Database database) {
     try (RocksIterator rows = database.scan(Column.ARRIVALS)) {
       rows.seekToLast();
@@ -80,7 +78,7 @@ public final class ArrivalLog {
     return value == null ? null : Arrival.of(key, value);
   }
 
-  /** Reads up to {@code limit} arrivals after {@code number}, in order; returns how many. */
+  /// Reads up to `limit` arrivals after `number`, in order; returns how many.
   public static int after(Database database, long number, int limit, Consumer<Arrival> reader) {
     int count = 0;
     try (RocksIterator rows = database.scan(Column.ARRIVALS)) {

@@ -17,16 +17,14 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.rocksdb.RocksIterator;
 
-/**
- * Reads how many bytes each author stores, in files and in records of all kinds, from all nodes.
- * {@link Batch} keeps the sums up to date. Thread-safe.
- */
+/// Reads how many bytes each author stores, in files and in records of all kinds, from all nodes.
+/// [Batch] keeps the sums up to date. Thread-safe.
 public final class AuthorBytes {
 
-  /** The fixed quota overhead of a record: ids, signature and index rows. */
+  /// The fixed quota overhead of a record: ids, signature and index rows.
   public static final int RECORD_BYTES = 512;
 
-  /** How many more authors than asked for are read, to find the largest of the last size class. */
+  /// How many more authors than asked for are read, to find the largest of the last size class.
   private static final int EXTRA_AUTHORS = 1_000;
 
   public record Sum(Address author, long bytes) {
@@ -41,7 +39,7 @@ public final class AuthorBytes {
     this.database = database;
   }
 
-  /** Returns a record's size for quota accounting, which is the same at all nodes. */
+  /// Returns a record's size for quota accounting, which is the same at all nodes.
   public static int sizeOf(SignedRecord record) {
     int variableBytes =
         switch (record) {
@@ -63,12 +61,10 @@ public final class AuthorBytes {
     return AuthorKeys.bytesOf(database.get(Column.AUTHORS, AuthorKeys.bytes(author)));
   }
 
-  /**
-   * The authors who store the most, the largest first. If very many have nearly the size of the
-   * last one, some that are left out may be larger than it, by less than a quarter.
-   *
-   * @param wanted which authors to list; the others cost time too, so they must be few
-   */
+  /// The authors who store the most, the largest first. If very many have nearly the size of the
+  /// last one, some that are left out may be larger than it, by less than a quarter.
+  ///
+  /// @param wanted which authors to list; the others cost time too, so they must be few
   public List<Sum> largest(int limit, Predicate<Address> wanted) {
     List<Sum> found = new ArrayList<>();
     byte lastClass = 0;

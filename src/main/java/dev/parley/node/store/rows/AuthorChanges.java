@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.rocksdb.RocksDBException;
 
-/** How a {@link Batch} changes the bytes that each author stores. */
+/// How a [Batch] changes the bytes that each author stores.
 final class AuthorChanges {
 
   private static final byte[] NOTHING = {};
@@ -23,12 +23,12 @@ final class AuthorChanges {
     changes.merge(author, bytes, Long::sum);
   }
 
-  /** The bytes of an author when the batch is written. */
+  /// The bytes of an author when the batch is written.
   long bytesOf(Address author) {
     return stored.of(author) + changes.getOrDefault(author, 0L);
   }
 
-  /** Adds the new sums to the batch, so that they are written atomically with the records. */
+  /// Adds the new sums to the batch, so that they are written atomically with the records.
   void addTo(Batch batch) throws RocksDBException {
     long total = 0;
     try {

@@ -7,42 +7,38 @@ import dev.parley.protocol.records.Pieces;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
 
-/**
- * Compares {@link Column#AUTHORS} with the records. There may be more authors than fit in memory,
- * so it compares one checksum for all whose address begins with the same two bytes.
- */
+/// Compares [Column#AUTHORS] with the records. There may be more authors than fit in memory, so it
+/// compares one checksum for all whose address begins with the same two bytes.
 public final class AuthorCheck {
 
   private final Database database;
   private final BiConsumer<byte[], String> disagreement;
 
-  /** The checksum of the records minus that of the rows. */
+  /// The checksum of the records minus that of the rows.
   private final long[] differences = new long[1 << 16];
 
   private long total;
 
-  /**
-   * @param disagreement receives a row's key or key prefix, and a description of the mismatch
-   */
+  /// @param disagreement receives a row's key or key prefix, and a description of the mismatch
   public AuthorCheck(Database database, BiConsumer<byte[], String> disagreement) {
     this.database = database;
     this.disagreement = disagreement;
   }
 
-  /** Adds a record to the expected usage. Call it for each record. */
+  /// Adds a record to the expected usage. Call it for each record.
   public void record(IndexEntry entry) {
     add(entry.author(), entry.bytes());
     total += entry.bytes();
   }
 
-  /** Adds a file's size to the expected usage. Call it for the first record of each file. */
+  /// Adds a file's size to the expected usage. Call it for the first record of each file.
   public void file(FileRecord first) {
     long bytes = Pieces.charged(first.size());
     add(first.author(), bytes);
     total += bytes;
   }
 
-  /** Accounts for a stored usage row. Call it for each row of the column family. */
+  /// Accounts for a stored usage row. Call it for each row of the column family.
   public void row(byte[] key, byte[] value) {
     if (value.length != (key[0] == AuthorKeys.RANK ? 0 : Long.BYTES)) {
       disagreement.accept(key, "has a value of a wrong length");
@@ -63,7 +59,7 @@ public final class AuthorCheck {
     }
   }
 
-  /** Reports the sums that differ from the records. */
+  /// Reports the sums that differ from the records.
   public void finish() {
     if (total != 0) {
       disagreement.accept(AuthorKeys.TOTAL, "is not the size of all records");

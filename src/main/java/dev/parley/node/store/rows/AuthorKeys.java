@@ -4,15 +4,13 @@ import dev.parley.protocol.Address;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The keys of {@link Column#AUTHORS}. An author who stores nothing has no rows.
- *
- * <pre>
- * 00                       bytes[8] of all authors
- * 01 author[20]            bytes[8] of this author
- * 02 ~class[1] author[20]  nothing: the authors by their size class, the largest first
- * </pre>
- */
+/// The keys of [Column#AUTHORS]. An author who stores nothing has no rows.
+///
+/// ```
+/// 00                       bytes[8] of all authors
+/// 01 author[20]            bytes[8] of this author
+/// 02 ~class[1] author[20]  nothing: the authors by their size class, the largest first
+/// ```
 public final class AuthorKeys {
 
   static final byte[] TOTAL = {0};
@@ -33,10 +31,8 @@ public final class AuthorKeys {
         .array();
   }
 
-  /**
-   * Returns a logarithmic size class, with four per doubling. An author's rank row moves only when
-   * the class changes, which is rare.
-   */
+  /// Returns a logarithmic size class, with four per doubling. An author's rank row moves only when
+  /// the class changes, which is rare.
   static int sizeClass(long bytes) {
     int shift = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(bytes) - 3);
     return 4 * shift + (int) (bytes >> shift);
@@ -50,7 +46,7 @@ public final class AuthorKeys {
     return ByteBuffer.allocate(Long.BYTES).putLong(bytes).array();
   }
 
-  /** The bytes in a row's value; 0 if there is no row. */
+  /// The bytes in a row's value; 0 if there is no row.
   static long bytesOf(byte @Nullable [] value) {
     return value == null ? 0 : Keys.longAt(value, 0);
   }

@@ -17,12 +17,10 @@ import java.util.function.Consumer;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/**
- * Collects an atomic write: rows, changes of the Merkle trees, and records to announce.
- *
- * <p>Reads don't see the rows of the batch. So before a record is applied that depends on an
- * earlier one of the same batch, {@link #flushIfTouched} writes the batch.
- */
+/// Collects an atomic write: rows, changes of the Merkle trees, and records to announce.
+///
+/// Reads don't see the rows of the batch. So before a record is applied that depends on an earlier
+/// one of the same batch, [#flushIfTouched] writes the batch.
 public final class Batch implements AutoCloseable {
 
   private final Database database;
@@ -50,19 +48,19 @@ public final class Batch implements AutoCloseable {
     this.erasers = new EraserCounts(database);
   }
 
-  /** Writes the batch if it changes {@code subject}, so that reads see the changes. */
+  /// Writes the batch if it changes `subject`, so that reads see the changes.
   public void flushIfTouched(Bytes subject) throws RocksDBException {
     if (touched.contains(subject)) {
       write();
     }
   }
 
-  /** Whether the batch changes {@code subject}. */
+  /// Whether the batch changes `subject`.
   public boolean touches(Bytes subject) {
     return touched.contains(subject);
   }
 
-  /** Marks {@code subject} as changed by the batch. */
+  /// Marks `subject` as changed by the batch.
   public void touch(Bytes subject) {
     touched.add(subject);
   }
@@ -75,14 +73,12 @@ public final class Batch implements AutoCloseable {
     rows.delete(database.handle(column), key);
   }
 
-  /** Deletes the keys from {@code begin} (inclusive) to {@code end} (exclusive). */
+  /// Deletes the keys from `begin` (inclusive) to `end` (exclusive).
   public void deleteRange(Column column, byte[] begin, byte[] end) throws RocksDBException {
     rows.deleteRange(database.handle(column), begin, end);
   }
 
-  /**
-   * Adds a record to the indexes of its domain: by key, by time, by author, and the Merkle tree.
-   */
+  /// Adds a record to the indexes of its domain: by key, by time, by author, and the Merkle tree.
   public void index(SignedRecord record, byte[] keyPrefix, long fingerprint)
       throws RocksDBException {
     byte[] key = record.key().view();
@@ -97,32 +93,29 @@ public final class Batch implements AutoCloseable {
     committing.add(record);
   }
 
-  /** Adds a record to the arrival log for event streams; the tags say whom it concerns. */
+  /// Adds a record to the arrival log for event streams; the tags say whom it concerns.
   public void arrived(SignedRecord record, long tag, long other) throws RocksDBException {
     arrivals.add(rows, record.domain(), record.key(), Arrival.version(record), tag, other);
   }
 
-  /**
-   * Adds a record to the arrival log without tags: no client is notified, but exports still see it.
-   */
+  /// Adds a record to the arrival log without tags: no client is notified, but exports still see
+  /// it.
   public void arrived(SignedRecord record) throws RocksDBException {
     arrived(record, Tag.NONE, Tag.NONE);
   }
 
-  /** Adds an arrival for a known message or op whose HLC timestamp was lowered. */
+  /// Adds an arrival for a known message or op whose HLC timestamp was lowered.
   public void restamped(SignedRecord record, long tag, long other) throws RocksDBException {
     arrivals.add(rows, record.domain(), record.key(), Arrival.RESTAMPED, tag, other);
   }
 
-  /** Adds an arrival for a message or op that is already stored. */
+  /// Adds an arrival for a message or op that is already stored.
   public void arrived(Domain domain, Hash key, long tag, long other) throws RocksDBException {
     arrivals.add(rows, domain, key, 0, tag, other);
   }
 
-  /**
-   * Removes a record from all that {@link #index} has added it to, and from {@link
-   * DeferredMessages}. Whatever deletes or replaces a record calls this exactly once.
-   */
+  /// Removes a record from all that [#index] has added it to, and from [DeferredMessages]. Whatever
+  /// deletes or replaces a record calls this exactly once.
   public void unindex(Domain domain, Hash key, IndexEntry seen) throws RocksDBException {
     delete(Column.seen(domain), key.view());
     delete(Column.TIMELINE, Keys.timeline(domain, seen.hlc(), key));
@@ -133,17 +126,17 @@ public final class Batch implements AutoCloseable {
     }
   }
 
-  /** Changes the bytes that an author stores outside of records. */
+  /// Changes the bytes that an author stores outside of records.
   void charge(Address author, long bytes) {
     authors.add(author, bytes);
   }
 
-  /** Adjusts the reference count of a tombstone row. */
+  /// Adjusts the reference count of a tombstone row.
   void adjustTombstoneCount(byte[] row, int change) {
     erasers.add(row, change);
   }
 
-  /** Sets the listener that is called with the changed files after each write. */
+  /// Sets the listener that is called with the changed files after each write.
   public void onFilesChanged(Consumer<FilesChanged> listener) {
     filesListener = listener;
   }
@@ -152,17 +145,17 @@ public final class Batch implements AutoCloseable {
     files.add(ref);
   }
 
-  /** Marks the liveness of all files as possibly changed by this batch. */
+  /// Marks the liveness of all files as possibly changed by this batch.
   public void anyFileChanged() {
     anyFile = true;
   }
 
-  /** The bytes that an author stores, with the changes of this batch. */
+  /// The bytes that an author stores, with the changes of this batch.
   public long bytesOf(Address author) {
     return authors.bytesOf(author);
   }
 
-  /** Writes the batch atomically. */
+  /// Writes the batch atomically.
   public void write() throws RocksDBException {
     try {
       if (rows.count() > 0) {
@@ -180,19 +173,19 @@ public final class Batch implements AutoCloseable {
     }
   }
 
-  /** Adds an action that undoes a change in memory if the current rows are rolled back. */
+  /// Adds an action that undoes a change in memory if the current rows are rolled back.
   public void onRollBack(Runnable undo) {
     undoActions.add(undo);
   }
 
-  /** Discards the rows that were not written, and undoes what was changed along with them. */
+  /// Discards the rows that were not written, and undoes what was changed along with them.
   public void rollBack() {
     undoActions.forEach(Runnable::run);
     clear();
     arrivals.rewind();
   }
 
-  /** Discards the rows that were not written. */
+  /// Discards the rows that were not written.
   public void clear() {
     rows.clear();
     touched.clear();
@@ -205,12 +198,12 @@ public final class Batch implements AutoCloseable {
     committing = new ArrayList<>();
   }
 
-  /** Invalidates the cached recent messages of a chat, because their visibility has changed. */
+  /// Invalidates the cached recent messages of a chat, because their visibility has changed.
   public void forgetMessages(Hash chat) {
     recentMessages.forget(chat);
   }
 
-  /** The records written since the last call. */
+  /// The records written since the last call.
   public List<SignedRecord> takeCommitted() {
     List<SignedRecord> taken = committed;
     committed = new ArrayList<>();

@@ -6,46 +6,46 @@ import dev.parley.node.store.inbox.InboxKeys;
 import dev.parley.protocol.records.Domain;
 import java.util.List;
 
-/** The column families, with the length of the key prefix that their bloom filters use. */
+/// The column families, with the length of the key prefix that their bloom filters use.
 public enum Column implements Family {
-  /** {@code prefix[33] hlc[8] msg_id[32]} to {@link MessageValue}: see {@link MessageKeys}. */
+  /// `prefix[33] hlc[8] msg_id[32]` to [MessageValue]: see [MessageKeys].
   MESSAGES(MessageKeys.PREFIX_LENGTH),
-  /** {@code msg_id[32]} to an {@link IndexEntry} with {@link MessageKeys#indexed}. */
+  /// `msg_id[32]` to an [IndexEntry] with [MessageKeys#indexed].
   SEEN_MSG(2),
-  /** {@code domain[1] hlc[8] key[32]} to {@code fingerprint[8]}: every record in time order. */
+  /// `domain[1] hlc[8] key[32]` to `fingerprint[8]`: every record in time order.
   TIMELINE(0),
-  /** {@code chat[32]} of a group to its {@link GroupRow}. */
+  /// `chat[32]` of a group to its [GroupRow].
   CHATS_META(0),
-  /** Conversations of a user: see {@link InboxKeys}. */
+  /// Conversations of a user: see [InboxKeys].
   USER_INBOX(0),
-  /** Ops of a group, and the rows derived from them: see {@link GroupKeys}. */
+  /// Ops of a group, and the rows derived from them: see [GroupKeys].
   MEMBERS(32),
-  /** {@code op_id[32]} to an {@link IndexEntry} with {@code chat[32]}. */
+  /// `op_id[32]` to an [IndexEntry] with `chat[32]`.
   SEEN_MEMBER(2),
-  /** {@code user[20]} to the encoded record. */
+  /// `user[20]` to the encoded record.
   IDENTITY(0),
-  /** {@code key[32]} to an {@link IndexEntry} with {@code user[20]}. */
+  /// `key[32]` to an [IndexEntry] with `user[20]`.
   SEEN_IDENTITY(2),
-  /** {@code user[20] chat[32]} to the encoded record. */
+  /// `user[20] chat[32]` to the encoded record.
   READS(20),
-  /** {@code key[32]} to an {@link IndexEntry} with {@code user[20] chat[32]}. */
+  /// `key[32]` to an [IndexEntry] with `user[20] chat[32]`.
   SEEN_READ(2),
-  /** {@code chat[32]} of groups whose derived rows do not reflect all their ops yet. */
+  /// `chat[32]` of groups whose derived rows do not reflect all their ops yet.
   REPLAYS(0),
-  /** {@code number[8]} to an {@link Arrival}: the newest records in the order of their arrival. */
+  /// `number[8]` to an [Arrival]: the newest records in the order of their arrival.
   ARRIVALS(0),
-  /** How many bytes each author stores: see {@link AuthorKeys}. */
+  /// How many bytes each author stores: see [AuthorKeys].
   AUTHORS(0),
-  /** The records of files, encoded: see {@link FileRows}. */
+  /// The records of files, encoded: see [FileRows].
   FILES(FileRows.PREFIX),
-  /** {@code key[32]} to an {@link IndexEntry} with the key of the row in {@link #FILES}. */
+  /// `key[32]` to an [IndexEntry] with the key of the row in [#FILES].
   SEEN_FILE(2),
-  /** The index of {@code to}, {@code erases} and {@code until}: see {@link DirectiveRows}. */
+  /// The index of `to`, `erases` and `until`: see [DirectiveRows].
   DIRECTIVES(DirectiveRows.PREFIX),
-  /** The inner nodes of the Merkle trees, and their journal: see {@link DigestKeys}. */
+  /// The inner nodes of the Merkle trees, and their journal: see [DigestKeys].
   DIGESTS(0);
 
-  /** The database of the network's records. A new format needs a migration. */
+  /// The database of the network's records. A new format needs a migration.
   public static final DatabaseLayout LAYOUT = new DatabaseLayout(13, List.of(values()));
 
   private final int prefixLength;
@@ -64,7 +64,7 @@ public enum Column implements Family {
     return this == DIGESTS;
   }
 
-  /** The column that indexes a domain's records by key. */
+  /// The column that indexes a domain's records by key.
   public static Column seen(Domain domain) {
     return switch (domain) {
       case MESSAGES -> SEEN_MSG;

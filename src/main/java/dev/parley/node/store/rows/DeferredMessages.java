@@ -12,19 +12,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/**
- * The index of the group messages that a stream of committed messages has skipped, because their
- * authors may not write there. When an op authorizes such a message, it is <em>released</em>: its
- * row is deleted, and it gets a new entry in the arrival log.
- *
- * <p>A stream moves its cursor past a hidden message only after the writer has deferred it. Since
- * the writer also applies the ops, every skipped message either has a row or is further ahead in
- * the log. A release that comes too early is harmless, since the stream defers the message again. A
- * node without such a stream has no rows. Confined to the writer's thread.
- */
+/// The index of the group messages that a stream of committed messages has skipped, because their
+/// authors may not write there. When an op authorizes such a message, it is *released*: its row is
+/// deleted, and it gets a new entry in the arrival log.
+///
+/// A stream moves its cursor past a hidden message only after the writer has deferred it. Since the
+/// writer also applies the ops, every skipped message either has a row or is further ahead in the
+/// log. A release that comes too early is harmless, since the stream defers the message again. A
+/// node without such a stream has no rows. Confined to the writer's thread.
 public final class DeferredMessages {
 
-  /** The maximum number of messages in one {@link Release}, which bounds the write batch. */
+  /// The maximum number of messages in one [Release], which bounds the write batch.
   public static final int MAX_RELEASED = 4_096;
 
   private static final byte[] NOTHING = {};
@@ -37,7 +35,7 @@ public final class DeferredMessages {
     this.batch = batch;
   }
 
-  /** Defers a stored message of a group, or releases it if it has become visible meanwhile. */
+  /// Defers a stored message of a group, or releases it if it has become visible meanwhile.
   public void defer(Message message) throws RocksDBException {
     batch.flushIfTouched(message.chat());
     Group group = new GroupRows(database).group(message.chat());
@@ -55,7 +53,7 @@ public final class DeferredMessages {
     return exists(keyOf(message));
   }
 
-  /** Deletes the row of a message that is being deleted, if it has one. */
+  /// Deletes the row of a message that is being deleted, if it has one.
   void remove(Hash id, IndexEntry seen) throws RocksDBException {
     if (MessageKeys.isInGroup(seen.keyPrefix())) {
       byte[] key =
@@ -66,7 +64,7 @@ public final class DeferredMessages {
     }
   }
 
-  /** Treats a row in a corrupt table as missing, so that the damage stops no deletion. */
+  /// Treats a row in a corrupt table as missing, so that the damage stops no deletion.
   private boolean exists(byte[] key) {
     return database.getReadable(Column.MEMBERS, List.of(key)).getFirst() != null;
   }
@@ -75,7 +73,7 @@ public final class DeferredMessages {
     return GroupKeys.deferred(message.chat(), message.author(), message.hlc(), message.key());
   }
 
-  /** Whether any message of a group is deferred. */
+  /// Whether any message of a group is deferred.
   public boolean anyIn(Hash chat) {
     return new GroupRows(database)
         .ids(GroupKeys.prefix(chat, GroupKeys.DEFERRED))
@@ -83,12 +81,12 @@ public final class DeferredMessages {
         .isPresent();
   }
 
-  /** Begins to release the messages that a change of a group authorizes. */
+  /// Begins to release the messages that a change of a group authorizes.
   public Release release(Hash chat, Group group) {
     return new Release(chat, group);
   }
 
-  /** Adds at most {@link #MAX_RELEASED} released messages of one group to the batch. */
+  /// Adds at most [#MAX_RELEASED] released messages of one group to the batch.
   public final class Release {
 
     private final Hash chat;
@@ -100,12 +98,10 @@ public final class DeferredMessages {
       this.group = group;
     }
 
-    /**
-     * Releases the messages that an author's roles authorize, by the rule of {@link Visibility}. It
-     * does not read the rows of those that stay hidden.
-     *
-     * @param role the author's current role; null for a non-member
-     */
+    /// Releases the messages that an author's roles authorize, by the rule of [Visibility]. It does
+    /// not read the rows of those that stay hidden.
+    ///
+    /// @param role the author's current role; null for a non-member
     public void add(Address author, @Nullable Role role, List<RoleChange> history)
         throws RocksDBException {
       if (group.mayWrite(role)) {
@@ -120,7 +116,7 @@ public final class DeferredMessages {
       }
     }
 
-    /** Whether the limit was reached, so that authorized messages may still be deferred. */
+    /// Whether the limit was reached, so that authorized messages may still be deferred.
     public boolean isFull() {
       return released == MAX_RELEASED;
     }

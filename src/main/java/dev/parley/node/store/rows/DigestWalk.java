@@ -16,21 +16,19 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Computes digests of ranges, in a time that grows with the logarithm of the store. Each
- * {@linkplain Range#block block} of more than 64 records has a row with the digests of its 16
- * parts. Only parts that have changed since, or that a bound of the range cuts, are computed again.
- * A missing row costs time, but changes no result.
- */
+/// Computes digests of ranges, in a time that grows with the logarithm of the store. Each
+/// [block][Range#block] of more than 64 records has a row with the digests of its 16 parts. Only
+/// parts that have changed since, or that a bound of the range cuts, are computed again. A missing
+/// row costs time, but changes no result.
 final class DigestWalk implements AutoCloseable {
 
   private static final int PART_BYTES = Long.BYTES + Hash.LENGTH;
   private static final int ROW_BYTES = Range.PARTS * PART_BYTES;
 
-  /** The placeholder digest of an unreadable subrange, which is recomputed at each use. */
+  /// The placeholder digest of an unreadable subrange, which is recomputed at each use.
   private static final RangeDigest UNKNOWN = new RangeDigest(-1, RangeDigest.EMPTY.hash());
 
-  /** The source of saved digest rows. */
+  /// The source of saved digest rows.
   interface Rows {
     Rows NONE = _ -> null;
 
@@ -42,11 +40,9 @@ final class DigestWalk implements AutoCloseable {
   private final NavigableSet<BigInteger> changed;
   private final BiConsumer<Range, byte @Nullable []> computed;
 
-  /**
-   * @param changed the positions at which records were added or removed since the rows were saved
-   * @param computed takes the new row of each whole block that was walked, children before their
-   *     parent; null if the block needs no row any more
-   */
+  /// @param changed the positions at which records were added or removed since the rows were saved
+  /// @param computed takes the new row of each whole block that was walked, children before their
+  ///   parent; null if the block needs no row any more
   DigestWalk(
       Database database,
       Domain domain,
@@ -59,11 +55,9 @@ final class DigestWalk implements AutoCloseable {
     this.computed = computed;
   }
 
-  /**
-   * The digest of a range.
-   *
-   * @throws StoreException if some of its records cannot be read, after all others were walked
-   */
+  /// The digest of a range.
+  ///
+  /// @throws StoreException if some of its records cannot be read, after all others were walked
   RangeDigest digest(Range range) {
     if (range.isEmpty()) {
       return RangeDigest.EMPTY;
@@ -75,7 +69,7 @@ final class DigestWalk implements AutoCloseable {
     return leaf != null ? leaf : branch(range, row);
   }
 
-  /** The digest of the records in some ranges; null if they are too many for a leaf. */
+  /// The digest of the records in some ranges; null if they are too many for a leaf.
   private @Nullable RangeDigest leaf(List<Range> ranges) {
     List<byte[]> items = new ArrayList<>();
     boolean fits =
@@ -123,17 +117,17 @@ final class DigestWalk implements AutoCloseable {
     return digest(part);
   }
 
-  /** Whether a value is a well-formed digest row. */
+  /// Whether a value is a well-formed digest row.
   static boolean isRow(byte @Nullable [] value) {
     return value != null && value.length == ROW_BYTES;
   }
 
-  /** Decodes the subrange digests of a row. */
+  /// Decodes the subrange digests of a row.
   static List<RangeDigest> parts(byte[] row) {
     return IntStream.range(0, Range.PARTS).mapToObj(index -> decode(row, index)).toList();
   }
 
-  /** The number of records in those parts of a row that have no rows of their own. */
+  /// The number of records in those parts of a row that have no rows of their own.
   static long inLeaves(byte[] row) {
     return parts(row).stream()
         .mapToLong(RangeDigest::count)
@@ -141,7 +135,7 @@ final class DigestWalk implements AutoCloseable {
         .sum();
   }
 
-  /** Encodes a digest row: {@code count[8] hash[32]} for each subrange. */
+  /// Encodes a digest row: `count[8] hash[32]` for each subrange.
   private static byte[] encode(List<RangeDigest> parts) {
     ByteBuffer row = ByteBuffer.allocate(ROW_BYTES);
     parts.forEach(part -> row.putLong(part.count()).put(part.hash().view()));

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.rocksdb.RocksDBException;
 
-/** A batch's changes to the reference counts of tombstones; see {@link DirectiveRows}. */
+/// A batch's changes to the reference counts of tombstones; see [DirectiveRows].
 final class EraserCounts {
 
   private final Database database;
@@ -22,7 +22,7 @@ final class EraserCounts {
     changes.merge(Bytes.of(key), change, Long::sum);
   }
 
-  /** Adds the new rows to the batch, just before it is written. */
+  /// Adds the new rows to the batch, just before it is written.
   void addTo(Batch batch) throws RocksDBException {
     for (Map.Entry<Bytes, Long> change : changes.entrySet()) {
       byte[] key = change.getKey().view();

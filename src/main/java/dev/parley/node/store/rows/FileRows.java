@@ -17,21 +17,19 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/**
- * The rows of {@link Column#FILES}. A key is {@code author[20] file_id[32] announces[1] ts[8]
- * key[32] chat[32]}, so the first row of a file decides about it: a withdrawal if there is one, and
- * otherwise the record with the lowest {@code (ts, key)}.
- *
- * <p>The size in that first record is {@linkplain Pieces#charged charged} to the author, besides
- * what each record counts.
- */
+/// The rows of [Column#FILES]. A key is `author[20] file_id[32] announces[1] ts[8] key[32]
+/// chat[32]`, so the first row of a file decides about it: a withdrawal if there is one, and
+/// otherwise the record with the lowest `(ts, key)`.
+///
+/// The size in that first record is [charged][Pieces#charged] to the author, besides what each
+/// record counts.
 public final class FileRows {
-  /** The length of the part of a key that names the file. */
+  /// The length of the part of a key that names the file.
   static final int PREFIX = Address.LENGTH + Hash.LENGTH;
 
   private static final int LENGTH = PREFIX + 1 + Long.BYTES + 2 * Hash.LENGTH;
 
-  /** How many rows of a user a change of a group reads, before it reports all files as changed. */
+  /// How many rows of a user a change of a group reads, before it reports all files as changed.
   private static final int MAX_ROWS_OF_USER = 256;
 
   private final Database database;
@@ -54,7 +52,7 @@ public final class FileRows {
     return ByteBuffer.allocate(PREFIX).put(ref.author().view()).put(ref.id().view()).array();
   }
 
-  /** A bound after all rows of a file. */
+  /// A bound after all rows of a file.
   public static byte[] after(FileRef ref) {
     return ByteBuffer.allocate(PREFIX + 1).put(prefix(ref)).put((byte) 2).array();
   }
@@ -63,12 +61,12 @@ public final class FileRows {
     return (FileRecord) RecordCodec.decode(Domain.FILES, value);
   }
 
-  /** Returns a file's authoritative record: its withdrawal, or else its earliest record. */
+  /// Returns a file's authoritative record: its withdrawal, or else its earliest record.
   public @Nullable FileRecord first(FileRef ref) {
     return firstBut(ref, null);
   }
 
-  /** Returns a file's authoritative record, flushing the batch first if it changes that file. */
+  /// Returns a file's authoritative record, flushing the batch first if it changes that file.
   public @Nullable FileRecord first(FileRef ref, Batch batch) throws RocksDBException {
     batch.flushIfTouched(Bytes.of(prefix(ref)));
     return first(ref);
@@ -85,7 +83,7 @@ public final class FileRows {
     }
   }
 
-  /** Adds a record that is not stored, or replaces the copy that {@code seen} stands for. */
+  /// Adds a record that is not stored, or replaces the copy that `seen` stands for.
   public void put(Batch batch, FileRecord record, @Nullable IndexEntry seen)
       throws RocksDBException {
     byte[] key = key(record);
@@ -101,7 +99,7 @@ public final class FileRows {
     batch.touch(record.key());
   }
 
-  /** Deletes the stored record with this key. */
+  /// Deletes the stored record with this key.
   public void delete(Batch batch, Hash key, IndexEntry seen) throws RocksDBException {
     FileRef ref = refOf(seen.keyPrefix());
     FileRecord before = first(ref, batch);
@@ -125,9 +123,7 @@ public final class FileRows {
     return new FileRef(Keys.address(key, 0), Keys.hash(key, Address.LENGTH));
   }
 
-  /**
-   * Reports a user's files in a group as changed, since their liveness depends on the user's role.
-   */
+  /// Reports a user's files in a group as changed, since their liveness depends on the user's role.
   public void roleChanged(Batch batch, Hash chat, Address user) {
     try (RocksIterator rows = database.scan(Column.FILES)) {
       rows.seek(user.view());

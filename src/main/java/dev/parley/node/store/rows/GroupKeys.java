@@ -11,113 +11,100 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Keys of the members column: {@code chat[32] form[1]}, followed by fields that depend on the form.
- * Only ops are records. All other rows are derived from them.
- */
+/// Keys of the members column: `chat[32] form[1]`, followed by fields that depend on the form. Only
+/// ops are records. All other rows are derived from them.
 public final class GroupKeys {
 
-  /** {@code op_id[32]} to the encoded op. */
+  /// `op_id[32]` to the encoded op.
   public static final byte OP = 0;
 
-  /** {@code op_id[32]} to the {@link OpPosition} of an op that is listed for clients. */
+  /// `op_id[32]` to the [OpPosition] of an op that is listed for clients.
   public static final byte OP_POSITION = 1;
 
-  /** {@code missing[32] op_id[32]}: an op that may be authorized waits for a missing ancestor. */
+  /// `missing[32] op_id[32]`: an op that may be authorized waits for a missing ancestor.
   public static final byte WAITING = 2;
 
-  /** {@code user[20]} to the {@link MemberRow} of everybody who was ever a member. */
+  /// `user[20]` to the [MemberRow] of everybody who was ever a member.
   public static final byte MEMBER = 3;
 
-  /** {@code user[20] time[8]} to the user's role from then on. */
+  /// `user[20] time[8]` to the user's role from then on.
   static final byte ROLE_CHANGE = 4;
 
-  /** {@code depth[4] op_id[32]} to an admin, by seniority. */
+  /// `depth[4] op_id[32]` to an admin, by seniority.
   public static final byte ADMIN = 5;
 
-  /**
-   * {@code depth[4] op_id[32]} to a former admin who has left, but whose authority has no
-   * terminator yet.
-   */
+  /// `depth[4] op_id[32]` to a former admin who has left, but whose authority has no terminator
+  /// yet.
   public static final byte LEFT = 6;
 
-  /** {@code number[8]} to the id of an op that matters to clients, in the order of arrival. */
+  /// `number[8]` to the id of an op that matters to clients, in the order of arrival.
   public static final byte LISTED = 7;
 
-  /** {@code key[20] op_id[32]} to the {@link LimitedRow} of an invitation or a node. */
+  /// `key[20] op_id[32]` to the [LimitedRow] of an invitation or a node.
   public static final byte LIMITED = 8;
 
-  /** {@code add_id[32] op_id[32]} of a limited op that this Add authorizes, to its target. */
+  /// `add_id[32] op_id[32]` of a limited op that this Add authorizes, to its target.
   static final byte ADDED = 9;
 
-  /** {@code maker[20] key[20] op_id[32]}: an invitation by its author, and by its inviter. */
+  /// `maker[20] key[20] op_id[32]`: an invitation by its author, and by its inviter.
   static final byte MADE = 10;
 
-  /** {@code key[20] op_id[32]}: an Add as node that is not revoked. */
+  /// `key[20] op_id[32]`: an Add as node that is not revoked.
   static final byte NODE = 11;
 
-  /** {@code depth[4] op_id[32]} to the terms of an authorized configure in a roster. */
+  /// `depth[4] op_id[32]` to the terms of an authorized configure in a roster.
   static final byte CONFIGURE = 12;
 
-  /** {@code depth[4] op_id[32]}: an authorized purge in a roster. */
+  /// `depth[4] op_id[32]`: an authorized purge in a roster.
   static final byte PURGE = 13;
 
-  /** {@code op_id[32]} to the ancestor that the op waits for: the reverse of {@link #WAITING}. */
+  /// `op_id[32]` to the ancestor that the op waits for: the reverse of [#WAITING].
   public static final byte BLOCKED = 14;
 
-  /** A single row with the last sequence number of {@link #LISTED}. Numbers are never reused. */
+  /// A single row with the last sequence number of [#LISTED]. Numbers are never reused.
   public static final byte LAST_LISTED = 15;
 
   // In the next four forms each row follows from one op alone, so a replay changes none of them.
 
-  /** {@code op_id[32]}: the Creates. */
+  /// `op_id[32]`: the Creates.
   public static final byte CREATE = 16;
 
-  /** {@code author[20] gives_up[1] op_id[32]}: all other ops. */
+  /// `author[20] gives_up[1] op_id[32]`: all other ops.
   static final byte AUTHOR = 17;
 
-  /**
-   * {@code named[32] author[20] op_id[32]}: an op that gives up a role, by each op that it
-   * references.
-   */
+  /// `named[32] author[20] op_id[32]`: an op that gives up a role, by each op that it references.
   static final byte NAMED = 18;
 
-  /** {@code author[20] successor[20] op_id[32]}: a leave that names a successor. */
+  /// `author[20] successor[20] op_id[32]`: a leave that names a successor.
   static final byte SUCCESSOR = 19;
 
-  /**
-   * {@code replaced[20] op_id[32]}: an admin's authorized invitation in a roster that replaces a
-   * key. Unlike the four forms before it, a replay changes these rows.
-   */
+  /// `replaced[20] op_id[32]`: an admin's authorized invitation in a roster that replaces a key.
+  /// Unlike the four forms before it, a replay changes these rows.
   public static final byte REPLACED = 20;
 
-  /**
-   * {@code op_id[32]}: an admin's authorized invitation in a roster whose invitees need approval.
-   */
+  /// `op_id[32]`: an admin's authorized invitation in a roster whose invitees need approval.
   public static final byte APPROVAL = 21;
 
-  /** {@code target[20] op_id[32]}: a removal in force that also revokes unseen joins. */
+  /// `target[20] op_id[32]`: a removal in force that also revokes unseen joins.
   public static final byte BAN = 22;
 
-  /** {@code target[20] op_id[32]}: an Add of a person in a roster, whether authorized or not. */
+  /// `target[20] op_id[32]`: an Add of a person in a roster, whether authorized or not.
   static final byte ROSTER_ADD = 23;
 
-  /**
-   * {@code old[20] link_id[32] new[20] op_id[32]}: an authorized join with a valid consent, by a
-   * link that replaces a key. A replay changes these rows, and those of the next two forms.
-   */
+  /// `old[20] link_id[32] new[20] op_id[32]`: an authorized join with a valid consent, by a link
+  /// that replaces a key. A replay changes these rows, and those of the next two forms.
   public static final byte SUCCESSION = 24;
 
-  /** {@code ~hlc[8] op_id[32]}: a roster's requests for account deletion, newest first. */
+  /// `~hlc[8] op_id[32]`: a roster's requests for account deletion, newest first.
   public static final byte DELETION = 25;
 
-  /** {@code new[20] old[20] op_id[32]}: the reverse of {@link #SUCCESSION}. */
+  /// `new[20] old[20] op_id[32]`: the reverse of [#SUCCESSION].
   public static final byte PREDECESSOR = 26;
 
-  /** {@code successor[20] author[20] op_id[32]}: the reverse of {@link #SUCCESSOR}. */
+  /// `successor[20] author[20] op_id[32]`: the reverse of [#SUCCESSOR].
   static final byte NAMED_SUCCESSOR = 27;
 
-  /** {@code author[20] hlc[8] msg_id[32]}: see {@link DeferredMessages}. */
+  /// `author[20] hlc[8] msg_id[32]`: see [DeferredMessages].
   public static final byte DEFERRED = 28;
 
   public static final int FORM = Hash.LENGTH;
@@ -138,7 +125,7 @@ public final class GroupKeys {
     return key(chat, WAITING, 2 * Hash.LENGTH).put(missing.view()).put(id.view()).array();
   }
 
-  /** The start of the keys of all ops that wait for {@code missing}. */
+  /// The start of the keys of all ops that wait for `missing`.
   public static byte[] waitingFor(Hash chat, Hash missing) {
     return key(chat, WAITING, Hash.LENGTH).put(missing.view()).array();
   }
@@ -173,32 +160,30 @@ public final class GroupKeys {
     return Keys.join(deferredAt(chat, author, hlc), message.view());
   }
 
-  /** A bound before an author's deferred messages with the timestamp {@code hlc}. */
+  /// A bound before an author's deferred messages with the timestamp `hlc`.
   static byte[] deferredAt(Hash chat, Address author, long hlc) {
     return key(chat, DEFERRED, Address.LENGTH + 8).put(author.view()).putLong(hlc).array();
   }
 
-  /**
-   * Whether the rows of a form are derived from the group's state, so that a replay checks them.
-   */
+  /// Whether the rows of a form are derived from the group's state, so that a replay checks them.
   public static boolean isReplayed(int form) {
     return form >= OP_POSITION && form < LAST_LISTED
         || form >= REPLACED && form <= PREDECESSOR && form != ROSTER_ADD;
   }
 
-  /** The key of a row whose fields are these ids and addresses, or the start of such keys. */
+  /// The key of a row whose fields are these ids and addresses, or the start of such keys.
   public static byte[] of(Hash chat, byte form, Bytes... fields) {
     ByteBuffer key = key(chat, form, Stream.of(fields).mapToInt(Bytes::length).sum());
     Stream.of(fields).forEach(field -> key.put(field.view()));
     return key.array();
   }
 
-  /** The start of the keys of an author's ops that give up a role. */
+  /// The start of the keys of an author's ops that give up a role.
   static byte[] leavesOf(Hash chat, Address author) {
     return of(chat, AUTHOR, author, flag(true));
   }
 
-  /** The keys of the rows by which an op is found. Their values are empty. */
+  /// The keys of the rows by which an op is found. Their values are empty.
   public static List<byte[]> indexOf(Hash chat, GroupOp op) {
     if (op.isCreate()) {
       return List.of(of(chat, CREATE, op.id()));
@@ -222,7 +207,7 @@ public final class GroupKeys {
     return Bytes.of(new byte[] {(byte) (isSet ? 1 : 0)});
   }
 
-  /** The address before the op at the end of a key. */
+  /// The address before the op at the end of a key.
   static Address addressOf(byte[] key) {
     return Keys.address(key, key.length - Hash.LENGTH - Address.LENGTH);
   }
@@ -235,12 +220,12 @@ public final class GroupKeys {
     return ByteBuffer.allocate(BODY + rest).put(chat.view()).put(form);
   }
 
-  /** Returns the user in the key of a member row or a role-change row. */
+  /// Returns the user in the key of a member row or a role-change row.
   public static Address userOf(byte[] key) {
     return Keys.address(key, BODY);
   }
 
-  /** The id of the op or message at the end of a key. */
+  /// The id of the op or message at the end of a key.
   public static Hash opOf(byte[] key) {
     return Keys.hash(key, key.length - Hash.LENGTH);
   }

@@ -11,16 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The stored current state of a group.
- *
- * @param created the authorized Create
- * @param titled the seniority of the op that set the title
- * @param heads the heads that the node offers, in ascending order
- * @param members how many members there are, admins included
- * @param needsReplay whether each op of an admin needs a replay: if there are more heads than an op
- *     may reference, or if an admin has left by an op outside the trunk
- */
+/// The stored current state of a group.
+///
+/// @param created the authorized Create
+/// @param titled the seniority of the op that set the title
+/// @param heads the heads that the node offers, in ascending order
+/// @param members how many members there are, admins included
+/// @param needsReplay whether each op of an admin needs a replay: if there are more heads than an
+///   op may reference, or if an admin has left by an op outside the trunk
 public record GroupRow(
     Group group,
     Hash created,
@@ -66,7 +64,7 @@ public record GroupRow(
     return new GroupRow(group, created, titled, heads, members, (flags & NEEDS_REPLAY) != 0);
   }
 
-  /** The members without the node that maintains a listed group. */
+  /// The members without the node that maintains a listed group.
   public int people() {
     return group.isListed() ? members - 1 : members;
   }

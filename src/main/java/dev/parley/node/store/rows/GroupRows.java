@@ -41,7 +41,7 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Reads the rows of groups: their state, the roles of their users, and their ops. */
+/// Reads the rows of groups: their state, the roles of their users, and their ops.
 public final class GroupRows {
 
   private static final byte[] NOTHING = {};
@@ -54,33 +54,31 @@ public final class GroupRows {
     this(database, _ -> false);
   }
 
-  /**
-   * Creates a reader for user-facing queries, which must recognize a purged group although its rows
-   * are gone.
-   */
+  /// Creates a reader for user-facing queries, which must recognize a purged group although its
+  /// rows are gone.
   public GroupRows(Database database, Predicate<Hash> isPurged) {
     this.database = database;
     this.isPurged = isPurged;
   }
 
-  /** Returns how many rows this reader has scanned. */
+  /// Returns how many rows this reader has scanned.
   public long scannedRows() {
     return scannedRows.sum();
   }
 
-  /** The group, null if it has no Create. */
+  /// The group, null if it has no Create.
   public @Nullable Group group(Hash chat) {
     GroupRow row = row(chat);
     return row == null ? null : row.group();
   }
 
-  /** The group with its heads, null if it has no Create. */
+  /// The group with its heads, null if it has no Create.
   public @Nullable GroupRow row(Hash chat) {
     byte[] value = database.get(Column.CHATS_META, chat.view());
     return value == null ? null : GroupRow.of(value);
   }
 
-  /** The group, if {@code reader} is a member. A missing group gives the same refusal. */
+  /// The group, if `reader` is a member. A missing group gives the same refusal.
   public GroupRow requireMember(Hash chat, Address reader) {
     GroupRow group = row(chat);
     if (group == null || !member(chat, reader).isMember()) {
@@ -89,7 +87,7 @@ public final class GroupRows {
     return group;
   }
 
-  /** The refusal for a user who is not in a group. It says whether the user ever was. */
+  /// The refusal for a user who is not in a group. It says whether the user ever was.
   public Refusal notMember(Hash chat, Address user) {
     if (isPurged.test(chat)) {
       return Refusal.REMOVED;
@@ -98,7 +96,7 @@ public final class GroupRows {
     return value == null || MemberRow.isMember(value) ? Refusal.NOT_MEMBER : Refusal.REMOVED;
   }
 
-  /** Checks that a user has a permission in a chat of this kind now. */
+  /// Checks that a user has a permission in a chat of this kind now.
   public Verdict authorize(
       Hash chat, ChatKind kind, Address user, BiPredicate<Group, Role> permission) {
     Group group = group(chat);
@@ -109,31 +107,31 @@ public final class GroupRows {
     return rejectIf(!permission.test(group, role), Refusal.NOT_ADMIN);
   }
 
-  /** A user's current role, with the grants that it is based on. */
+  /// A user's current role, with the grants that it is based on.
   public MemberRow member(Hash chat, Address user) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));
     return value == null ? MemberRow.STRANGER : MemberRow.decode(value);
   }
 
-  /** Everybody who is or was a member. */
+  /// Everybody who is or was a member.
   public Stream<Address> users(Hash chat) {
     return scan(GroupKeys.prefix(chat, GroupKeys.MEMBER), (key, _) -> GroupKeys.userOf(key));
   }
 
-  /** Returns all current and former members with their rows. */
+  /// Returns all current and former members with their rows.
   public Stream<Map.Entry<Address, MemberRow>> userRows(Hash chat) {
     return scan(
         GroupKeys.prefix(chat, GroupKeys.MEMBER),
         (key, row) -> Map.entry(GroupKeys.userOf(key), MemberRow.decode(row)));
   }
 
-  /** A user's current role, null for a non-member. It does not decode the grants. */
+  /// A user's current role, null for a non-member. It does not decode the grants.
   public @Nullable Role role(Hash chat, Address user) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));
     return value == null ? null : MemberRow.role(value[0]);
   }
 
-  /** The role at {@code hlc}, null for a non-member. The caller owns the iterator. */
+  /// The role at `hlc`, null for a non-member. The caller owns the iterator.
   static @Nullable Role roleAt(RocksIterator rows, Hash chat, Address user, long hlc) {
     byte[] target = GroupKeys.statusOf(chat, user, hlc);
     rows.seekForPrev(target);
@@ -154,7 +152,7 @@ public final class GroupRows {
     return MemberRow.role(value[0]);
   }
 
-  /** The history of a user's role, even if the member row has too many grants to hold them. */
+  /// The history of a user's role, even if the member row has too many grants to hold them.
   public List<Membership.RoleChange> roleChanges(Hash chat, Address user) {
     return scan(
             GroupKeys.of(chat, GroupKeys.ROLE_CHANGE, user),
@@ -164,7 +162,7 @@ public final class GroupRows {
         .toList();
   }
 
-  /** The position of an op, null if it is not listed for clients. */
+  /// The position of an op, null if it is not listed for clients.
   public @Nullable OpPosition opPosition(Hash chat, Hash op) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.opPosition(chat, op));
     return value == null ? null : OpPosition.of(value);
@@ -175,7 +173,7 @@ public final class GroupRows {
     return value == null ? null : decode(value);
   }
 
-  /** The id of the first group whose id begins with at least 16 given bytes. */
+  /// The id of the first group whose id begins with at least 16 given bytes.
   public @Nullable Hash groupStartingWith(Bytes start) {
     try (RocksIterator rows = database.scan(Column.CHATS_META)) {
       rows.seek(start.view());
@@ -185,33 +183,31 @@ public final class GroupRows {
     }
   }
 
-  /** Returns the missing ancestor that an op waits for. */
+  /// Returns the missing ancestor that an op waits for.
   public @Nullable Hash awaitedBy(Hash chat, Hash op) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.of(chat, GroupKeys.BLOCKED, op));
     return value == null ? null : Hash.of(value);
   }
 
-  /** The last number that a listed op has received. */
+  /// The last number that a listed op has received.
   public long lastListed(Hash chat) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.prefix(chat, GroupKeys.LAST_LISTED));
     return value == null ? 0 : Keys.longAt(value, 0);
   }
 
-  /** Returns the authorized Add with this id that made a key an invitation or a node. */
+  /// Returns the authorized Add with this id that made a key an invitation or a node.
   public @Nullable LimitedAdd limited(Hash chat, Address key, Hash add) {
     byte[] row = GroupKeys.of(chat, GroupKeys.LIMITED, key, add);
     byte[] value = database.get(Column.MEMBERS, row);
     return value == null ? null : LimitedRow.decode(row, value);
   }
 
-  /** The Adds of a key as invitation or node. */
+  /// The Adds of a key as invitation or node.
   public Stream<LimitedAdd> limited(Hash chat, Address key) {
     return scan(GroupKeys.of(chat, GroupKeys.LIMITED, key), LimitedRow::decode);
   }
 
-  /**
-   * The Adds of all invitations and nodes by their key, from {@code first} on if it is not null.
-   */
+  /// The Adds of all invitations and nodes by their key, from `first` on if it is not null.
   public Stream<LimitedAdd> allLimited(Hash chat, @Nullable Address first) {
     byte[] prefix = GroupKeys.prefix(chat, GroupKeys.LIMITED);
     return scan(
@@ -220,38 +216,36 @@ public final class GroupRows {
         LimitedRow::decode);
   }
 
-  /** The invitations of which a key is the author or the inviter, by their key. */
+  /// The invitations of which a key is the author or the inviter, by their key.
   public Stream<LimitedAdd> madeBy(Hash chat, Address maker) {
     return scan(GroupKeys.of(chat, GroupKeys.MADE, maker), (key, _) -> key)
         .map(key -> limited(chat, GroupKeys.addressOf(key), GroupKeys.opOf(key)))
         .filter(Objects::nonNull);
   }
 
-  /** Whether an add of a link is an admin's op in a roster, and has the term {@code approval}. */
+  /// Whether an add of a link is an admin's op in a roster, and has the term `approval`.
   public boolean needsApproval(Hash chat, Hash link) {
     return database.get(Column.MEMBERS, GroupKeys.of(chat, GroupKeys.APPROVAL, link)) != null;
   }
 
-  /** Returns the limited ops that an Add authorizes, each with its target. */
+  /// Returns the limited ops that an Add authorizes, each with its target.
   public Stream<Map.Entry<Hash, Address>> addedBy(Hash chat, Hash add) {
     return scan(
         GroupKeys.of(chat, GroupKeys.ADDED, add),
         (key, target) -> Map.entry(GroupKeys.opOf(key), Address.of(target)));
   }
 
-  /** The ids of an author's ops, except Creates. */
+  /// The ids of an author's ops, except Creates.
   public Stream<Hash> signedBy(Hash chat, Address author) {
     return ids(GroupKeys.of(chat, GroupKeys.AUTHOR, author));
   }
 
-  /** The ids of an author's ops that give up a role. */
+  /// The ids of an author's ops that give up a role.
   public Stream<Hash> leavesOf(Hash chat, Address author) {
     return ids(GroupKeys.leavesOf(chat, author));
   }
 
-  /**
-   * The ids of the bans of a user that are in force. In a closed group, newer links bypass them.
-   */
+  /// The ids of the bans of a user that are in force. In a closed group, newer links bypass them.
   public Stream<Hash> bansOf(Hash chat, Address user) {
     return ids(GroupKeys.of(chat, GroupKeys.BAN, user));
   }
@@ -265,12 +259,12 @@ public final class GroupRows {
         .distinct();
   }
 
-  /** The ids of a roster's stored Adds of a person, whether authorized or not. */
+  /// The ids of a roster's stored Adds of a person, whether authorized or not.
   public Stream<Hash> rosterAddsOf(Hash roster, Address person) {
     return ids(GroupKeys.of(roster, GroupKeys.ROSTER_ADD, person));
   }
 
-  /** Returns the invitation that authorizes a grant; null if an admin signed the grant. */
+  /// Returns the invitation that authorizes a grant; null if an admin signed the grant.
   public @Nullable LimitedAdd linkOf(Hash chat, Grant grant) {
     OpPosition opPosition = grant.isAdmin() ? null : opPosition(chat, grant.seniority().op());
     return opPosition == null || opPosition.prev().size() != 1
@@ -278,10 +272,8 @@ public final class GroupRows {
         : limited(chat, grant.by(), opPosition.prev().getFirst());
   }
 
-  /**
-   * Returns the former admins, junior to the given seniority, whose authority has no terminator
-   * yet.
-   */
+  /// Returns the former admins, junior to the given seniority, whose authority has no terminator
+  /// yet.
   public Stream<Address> leftAfter(Hash chat, Seniority seniority) {
     return scan(
         GroupKeys.prefix(chat, GroupKeys.LEFT),
@@ -289,18 +281,18 @@ public final class GroupRows {
         (_, user) -> Address.of(user));
   }
 
-  /** The authors of the ops that give up a role and name this op. */
+  /// The authors of the ops that give up a role and name this op.
   public Stream<Address> leaversNaming(Hash chat, Hash op) {
     return scan(GroupKeys.of(chat, GroupKeys.NAMED, op), (key, _) -> GroupKeys.addressOf(key));
   }
 
-  /** Whether a key has an authorized Add, in any role, revoked or not. */
+  /// Whether a key has an authorized Add, in any role, revoked or not.
   public boolean hasAdd(Hash chat, Address key) {
     return database.get(Column.MEMBERS, GroupKeys.member(chat, key)) != null
         || limited(chat, key).findAny().isPresent();
   }
 
-  /** The op ids at the end of the keys that begin with a prefix. */
+  /// The op ids at the end of the keys that begin with a prefix.
   public Stream<Hash> ids(byte[] prefix) {
     return scan(prefix, (key, _) -> GroupKeys.opOf(key));
   }
@@ -309,7 +301,7 @@ public final class GroupRows {
     return scan(prefix, prefix, read);
   }
 
-  /** Reads the rows with a prefix lazily, a page at a time, so the stream need not be closed. */
+  /// Reads the rows with a prefix lazily, a page at a time, so the stream need not be closed.
   <T> Stream<T> scan(byte[] prefix, byte[] first, BiFunction<byte[], byte[], T> read) {
     Iterator<T> rows = new PagedRows<>(database, prefix, first, read);
     return StreamSupport.stream(
@@ -321,7 +313,7 @@ public final class GroupRows {
     return (MemberOp) RecordCodec.decode(Domain.MEMBERS, op);
   }
 
-  /** All rows that are derived from one user's membership. */
+  /// All rows that are derived from one user's membership.
   public static Map<Bytes, byte[]> rowsOf(Hash chat, Address user, Membership membership) {
     Map<Bytes, byte[]> rows = new HashMap<>();
     if (membership.grants().isEmpty()) {
@@ -345,7 +337,7 @@ public final class GroupRows {
     return rows;
   }
 
-  /** All rows that are derived from one Add of an invitation or a node. */
+  /// All rows that are derived from one Add of an invitation or a node.
   public static Map<Bytes, byte[]> rowsOf(Hash chat, LimitedAdd add) {
     Map<Bytes, byte[]> rows = new HashMap<>();
     rows.put(
@@ -360,7 +352,7 @@ public final class GroupRows {
     return rows;
   }
 
-  /** Returns the rows derived from an authorized op, apart from those of its target. */
+  /// Returns the rows derived from an authorized op, apart from those of its target.
   public static Map<Bytes, byte[]> rowsOf(
       Hash chat, ChatKind kind, GroupOp op, Seniority seniority, boolean isLimitedOp) {
     if (isLimitedOp) {
@@ -392,7 +384,7 @@ public final class GroupRows {
     };
   }
 
-  /** The rows of an op that waits for a missing ancestor. */
+  /// The rows of an op that waits for a missing ancestor.
   public static Map<Bytes, byte[]> rowsOfWaiting(Hash chat, Hash op, Hash missing) {
     return Map.of(
         Bytes.of(GroupKeys.waiting(chat, missing, op)),
@@ -409,7 +401,7 @@ public final class GroupRows {
     return Map.of(Bytes.of(GroupKeys.deletion(chat, leave)), NOTHING);
   }
 
-  /** Returns the rows of an authorized join, if it consents to succeed the link's old key. */
+  /// Returns the rows of an authorized join, if it consents to succeed the link's old key.
   public static Map<Bytes, byte[]> rowsOfSuccession(Hash roster, GroupOp link, GroupOp join) {
     Address old = link.replaces();
     if (old == null || !Consent.isInJoin(roster, old, join)) {

@@ -6,13 +6,11 @@ import dev.parley.protocol.records.SignedRecord;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 
-/**
- * A value of the {@code seen_*} columns, the index of records by id or key. It has all that is
- * needed to delete a record without reading it.
- *
- * @param keyPrefix the record's key in its own column, or the beginning of that key
- * @param bytes what the record counts for its author: see {@link AuthorBytes#sizeOf}
- */
+/// A value of the `seen_*` columns, the index of records by id or key. It has all that is needed to
+/// delete a record without reading it.
+///
+/// @param keyPrefix the record's key in its own column, or the beginning of that key
+/// @param bytes what the record counts for its author: see [AuthorBytes#sizeOf]
 public record IndexEntry(byte[] keyPrefix, Address author, int bytes, long hlc, long fingerprint) {
 
   private static final int TAIL = Address.LENGTH + Integer.BYTES + 2 * Long.BYTES;

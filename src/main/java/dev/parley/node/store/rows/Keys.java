@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.rocksdb.RocksIterator;
 
-/** Keys and small values that all domains use. Numbers are big-endian. */
+/// Keys and small values that all domains use. Numbers are big-endian.
 public final class Keys {
 
   public static final int HLC = 8;
@@ -28,7 +28,7 @@ public final class Keys {
     return ByteBuffer.allocate(1 + HLC).put((byte) domain.ordinal()).putLong(hlc).array();
   }
 
-  /** The newest timestamp in a domain up to {@code latest}; 0 if there is none. */
+  /// The newest timestamp in a domain up to `latest`; 0 if there is none.
   public static long newest(Database database, Domain domain, long latest) {
     try (RocksIterator rows = database.scan(Column.TIMELINE)) {
       rows.seekForPrev(Keys.timelineAt(domain, latest + 1));

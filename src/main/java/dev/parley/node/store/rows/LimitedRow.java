@@ -8,7 +8,7 @@ import dev.parley.protocol.membership.LimitedAdd;
 import dev.parley.protocol.membership.Seniority;
 import java.nio.ByteBuffer;
 
-/** The stored form of a {@link LimitedAdd}. Its key and its id are in the row's key. */
+/// The stored form of a [LimitedAdd]. Its key and its id are in the row's key.
 public final class LimitedRow {
 
   private static final int FIXED = 4 + 1 + 1 + Address.LENGTH + 5 * 8 + 4;

@@ -14,17 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The stored state of a current or former member.
- *
- * @param role the current role, null for a non-member
- * @param since when the unbroken membership began, 0 for a non-member
- * @param by the author of the op that gave the user the current role, null for a non-member
- * @param rank the seniority of the oldest op that still makes the user admin, null if none does
- * @param hasLostRole whether one of the user's grants has ended
- * @param membership all grants of the user; null if there are too many for a row, which happens
- *     only if an admin or a hostile node adds the same user repeatedly
- */
+/// The stored state of a current or former member.
+///
+/// @param role the current role, null for a non-member
+/// @param since when the unbroken membership began, 0 for a non-member
+/// @param by the author of the op that gave the user the current role, null for a non-member
+/// @param rank the seniority of the oldest op that still makes the user admin, null if none does
+/// @param hasLostRole whether one of the user's grants has ended
+/// @param membership all grants of the user; null if there are too many for a row, which happens
+///   only if an admin or a hostile node adds the same user repeatedly
 public record MemberRow(
     @Nullable Role role,
     long since,
@@ -35,7 +33,7 @@ public record MemberRow(
 
   public static final MemberRow STRANGER = of(Membership.NONE);
 
-  /** The maximum number of grants in a member's row, which keeps it to a few kilobytes. */
+  /// The maximum number of grants in a member's row, which keeps it to a few kilobytes.
   static final int MAX_GRANTS = 64;
 
   private static final int HEAD = 1 + 8 + Address.LENGTH + 4 + Hash.LENGTH + 1;
@@ -65,17 +63,17 @@ public record MemberRow(
     return role == Role.ADMIN;
   }
 
-  /** See {@link Membership#inviter}. With too many grants, the user who gave the current role. */
+  /// See [Membership#inviter]. With too many grants, the user who gave the current role.
   public @Nullable Address inviter() {
     return membership == null ? by : membership.inviter();
   }
 
-  /** See {@link Membership#removedAt}. With too many grants, a removal is assumed. */
+  /// See [Membership#removedAt]. With too many grants, a removal is assumed.
   public long removedAt() {
     return membership == null ? since : membership.removedAt();
   }
 
-  /** Whether an op that the user signs may be authorized. */
+  /// Whether an op that the user signs may be authorized.
   public boolean mayHaveAuthority() {
     return membership == null || membership.grants().stream().anyMatch(Grant::hasAuthority);
   }
@@ -95,7 +93,7 @@ public record MemberRow(
     return out.array();
   }
 
-  /** Whether an encoded row is that of a current member; there may be many former ones. */
+  /// Whether an encoded row is that of a current member; there may be many former ones.
   public static boolean isMember(byte[] value) {
     return value.length > 0 && value[0] >= 0;
   }

@@ -19,27 +19,23 @@ import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The Merkle tree of one domain, over its records in the order of their positions. The inner nodes
- * are rows on the disk; memory has only the positions that have changed since those were saved. Any
- * thread may read; only the writer's thread changes the tree.
- */
+/// The Merkle tree of one domain, over its records in the order of their positions. The inner nodes
+/// are rows on the disk; memory has only the positions that have changed since those were saved.
+/// Any thread may read; only the writer's thread changes the tree.
 public final class MerkleTree {
 
   private static final Logger LOG = LoggerFactory.getLogger(MerkleTree.class);
 
   private static final Range ROOT = Range.ALL.block();
 
-  /** Rows are written in batches of about this size. */
+  /// Rows are written in batches of about this size.
   private static final int BATCH_BYTES = 1 << 20;
 
   private final Database database;
   private final Domain domain;
 
-  /**
-   * The dirty positions. The set is replaced instead of cleared, so that a reader of an old row
-   * still sees its changes.
-   */
+  /// The dirty positions. The set is replaced instead of cleared, so that a reader of an old row
+  /// still sees its changes.
   private volatile NavigableSet<BigInteger> changed = new ConcurrentSkipListSet<>();
 
   MerkleTree(Database database, Domain domain) {
@@ -47,7 +43,7 @@ public final class MerkleTree {
     this.domain = domain;
   }
 
-  /** Computes the root of a domain's tree from its records, without the saved inner nodes. */
+  /// Computes the root of a domain's tree from its records, without the saved inner nodes.
   static RangeDigest computeRoot(Database database, Domain domain) {
     return computeRoot(database, domain, (_, _) -> {});
   }
@@ -61,7 +57,7 @@ public final class MerkleTree {
     }
   }
 
-  /** The digest of all records. */
+  /// The digest of all records.
   public RangeDigest root() {
     return digests(List.of(ROOT)).getFirst();
   }
@@ -82,21 +78,19 @@ public final class MerkleTree {
     }
   }
 
-  /** Notes that a record was added or removed. */
+  /// Notes that a record was added or removed.
   void changed(BigInteger position) {
     changed.add(position);
   }
 
-  /** Notes that the saved rows reflect all changes. */
+  /// Notes that the saved rows reflect all changes.
   private void markSaved() {
     changed = new ConcurrentSkipListSet<>();
   }
 
-  /**
-   * Saves the inner nodes that have changed.
-   *
-   * @param records the number of records in the store
-   */
+  /// Saves the inner nodes that have changed.
+  ///
+  /// @param records the number of records in the store
   void save(long records) throws RocksDBException {
     if (!changed.isEmpty()) {
       write(records, _ -> {});
@@ -104,11 +98,9 @@ public final class MerkleTree {
     }
   }
 
-  /**
-   * Rebuilds all digest rows from the timeline, after the old ones were deleted.
-   *
-   * @param progress receives counts of processed records
-   */
+  /// Rebuilds all digest rows from the timeline, after the old ones were deleted.
+  ///
+  /// @param progress receives counts of processed records
   void rebuild(long records, LongConsumer progress) throws RocksDBException {
     write(records, row -> progress.accept(DigestWalk.inLeaves(row)));
   }
@@ -154,7 +146,7 @@ public final class MerkleTree {
     }
   }
 
-  /** Recomputes all digests from the timeline, and reports the saved rows that disagree. */
+  /// Recomputes all digests from the timeline, and reports the saved rows that disagree.
   void verify(BiConsumer<byte[], String> disagreement) {
     BiConsumer<Range, byte @Nullable []> check =
         (block, row) -> {
@@ -168,7 +160,7 @@ public final class MerkleTree {
     }
   }
 
-  /** Wraps a checked write failure, so that it can propagate out of a digest walk. */
+  /// Wraps a checked write failure, so that it can propagate out of a digest walk.
   private static final class WriteFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 

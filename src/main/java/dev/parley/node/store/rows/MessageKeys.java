@@ -9,16 +9,14 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * The key layout of messages: {@code prefix[33] hlc[8] msg_id[32]}, where the prefix is a kind and
- * the chat id. The message id is in the key, because rehashing would take much of the CPU time of a
- * page. Dialogs and groups have separate prefixes, because anyone can sign a message to a "group"
- * with the id of somebody else's dialog. Addressed messages have their own prefixes, which lists
- * and inboxes never read.
- */
+/// The key layout of messages: `prefix[33] hlc[8] msg_id[32]`, where the prefix is a kind and the
+/// chat id. The message id is in the key, because rehashing would take much of the CPU time of a
+/// page. Dialogs and groups have separate prefixes, because anyone can sign a message to a "group"
+/// with the id of somebody else's dialog. Addressed messages have their own prefixes, which lists
+/// and inboxes never read.
 public final class MessageKeys {
 
-  /** The length of a prefix: kind and chat id. */
+  /// The length of a prefix: kind and chat id.
   public static final int PREFIX_LENGTH = 1 + Hash.LENGTH;
 
   private static final int ID = PREFIX_LENGTH + Keys.HLC;
@@ -36,17 +34,17 @@ public final class MessageKeys {
     return keyPrefix(DIALOG, chat);
   }
 
-  /** The prefix of a group's or channel's messages. */
+  /// The prefix of a group's or channel's messages.
   public static byte[] group(Hash chat) {
     return keyPrefix(GROUP, chat);
   }
 
-  /** The prefix of a chat's messages that have {@code to}. */
+  /// The prefix of a chat's messages that have `to`.
   public static byte[] addressed(Hash chat, boolean inDialog) {
     return keyPrefix(inDialog ? ADDRESSED_IN_DIALOG : ADDRESSED_IN_GROUP, chat);
   }
 
-  /** All prefixes in which messages with this chat id can be. */
+  /// All prefixes in which messages with this chat id can be.
   public static List<byte[]> keyPrefixes(Hash chat) {
     return List.of(dialog(chat), group(chat), addressed(chat, true), addressed(chat, false));
   }
@@ -59,10 +57,8 @@ public final class MessageKeys {
     return inDialog ? dialog(message.chat()) : group(message.chat());
   }
 
-  /**
-   * Returns a message's locator for the index by id: its key prefix, plus a flag byte if it has a
-   * directive. Most messages can thus be deleted without being read.
-   */
+  /// Returns a message's locator for the index by id: its key prefix, plus a flag byte if it has a
+  /// directive. Most messages can thus be deleted without being read.
   public static byte[] indexed(Message message) {
     return Arrays.copyOf(
         keyPrefix(message), message.directive().isNone() ? PREFIX_LENGTH : PREFIX_LENGTH + 1);
@@ -72,7 +68,7 @@ public final class MessageKeys {
     return seen.keyPrefix().length > PREFIX_LENGTH;
   }
 
-  /** Whether this is the prefix of the messages that a dialog lists. */
+  /// Whether this is the prefix of the messages that a dialog lists.
   public static boolean isDialog(byte[] keyOrPrefix) {
     return keyOrPrefix[0] == DIALOG;
   }
@@ -97,12 +93,12 @@ public final class MessageKeys {
         .array();
   }
 
-  /** A bound before all messages with the timestamp {@code hlc}. */
+  /// A bound before all messages with the timestamp `hlc`.
   public static byte[] at(byte[] keyPrefix, long hlc) {
     return ByteBuffer.allocate(keyPrefix.length + Keys.HLC).put(keyPrefix).putLong(hlc).array();
   }
 
-  /** A bound after all messages. */
+  /// A bound after all messages.
   public static byte[] end(byte[] keyPrefix) {
     return at(keyPrefix, -1L);
   }
@@ -123,13 +119,13 @@ public final class MessageKeys {
     return Keys.hash(key, ID);
   }
 
-  /** The part of a key that clients get as a cursor: the HLC timestamp and the start of the id. */
+  /// The part of a key that clients get as a cursor: the HLC timestamp and the start of the id.
   public static Bytes cursorOf(byte[] key) {
     return Bytes.of(
         Keys.slice(key, key.length - Keys.HLC - Hash.LENGTH, MessageRange.CURSOR_LENGTH));
   }
 
-  /** The key of a known message. */
+  /// The key of a known message.
   public static byte[] of(Hash id, IndexEntry seen) {
     return message(keyPrefixOf(seen.keyPrefix()), seen.hlc(), id);
   }

@@ -15,17 +15,15 @@ import dev.parley.protocol.records.Signed;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A stored message: a CBOR array without chat, HLC timestamp and id, which are in its key. The
- * origin's peer id is kept as its public key, and the signed time as its distance from the HLC
- * timestamp, which is at most a few seconds. A directive is an item of its own at the end.
- */
+/// A stored message: a CBOR array without chat, HLC timestamp and id, which are in its key. The
+/// origin's peer id is kept as its public key, and the signed time as its distance from the HLC
+/// timestamp, which is at most a few seconds. A directive is an item of its own at the end.
 public final class MessageValue {
 
   private static final int ITEMS = 10;
   private static final int PUBLIC_KEY = 33;
 
-  /** The length of a value's beginning that contains author, type and kind. */
+  /// The length of a value's beginning that contains author, type and kind.
   public static final int HEAD = 32;
 
   private MessageValue() {}
@@ -53,7 +51,7 @@ public final class MessageValue {
     return (directive.isNone() ? out : out.bytes(directive.encode())).toArray();
   }
 
-  /** Rebuilds the message from its row, and computes its id instead of taking it from the key. */
+  /// Rebuilds the message from its row, and computes its id instead of taking it from the key.
   public static Message decode(byte[] key, byte[] value) {
     Message message = read(key, value);
     return Message.trusted(
@@ -67,12 +65,12 @@ public final class MessageValue {
         message.signed());
   }
 
-  /** Rebuilds the message without hashing. */
+  /// Rebuilds the message without hashing.
   public static Message read(byte[] key, byte[] value) {
     return read(key, value, NodeId::ofPublicKey);
   }
 
-  /** Rebuilds a message in a bulk read: {@code origins} looks up peer ids by public key. */
+  /// Rebuilds a message in a bulk read: `origins` looks up peer ids by public key.
   public static Message read(byte[] key, byte[] value, Function<byte[], NodeId> origins) {
     long hlc = MessageKeys.hlcOf(key);
     CborReader in = new CborReader(value);
@@ -102,7 +100,7 @@ public final class MessageValue {
         signed);
   }
 
-  /** Whether a stored message contributes to unread counts. */
+  /// Whether a stored message contributes to unread counts.
   public static boolean isRegular(byte[] value) {
     CborReader in = new CborReader(value);
     in.array();
@@ -110,14 +108,14 @@ public final class MessageValue {
     return in.uint(255) == 0;
   }
 
-  /** Reads only the author. */
+  /// Reads only the author.
   public static Address author(byte[] value) {
     CborReader in = new CborReader(value);
     in.array();
     return Address.of(in.bytes(Address.LENGTH));
   }
 
-  /** The user to whom a dialog's message is addressed. */
+  /// The user to whom a dialog's message is addressed.
   public static @Nullable Address peer(byte[] value) {
     CborReader in = new CborReader(value);
     in.array();
@@ -127,7 +125,7 @@ public final class MessageValue {
     return in.nil() ? null : Address.of(in.bytes(Address.LENGTH));
   }
 
-  /** The kind of chat that the author signed. */
+  /// The kind of chat that the author signed.
   public static ChatKind kind(byte[] value) {
     CborReader in = new CborReader(value);
     in.array();

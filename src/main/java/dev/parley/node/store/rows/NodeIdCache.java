@@ -5,10 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.NodeId;
 
-/**
- * A cache of the nodes' peer ids. A network has few of them, and computing the Base58 text of one
- * takes longer than reading the rest of a message.
- */
+/// A cache of the nodes' peer ids. A network has few of them, and computing the Base58 text of one
+/// takes longer than reading the rest of a message.
 public final class NodeIdCache {
 
   private static final int MAX_KNOWN = 4_096;

@@ -9,27 +9,25 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/**
- * The stored position of an op that is listed for clients. Other ops have none.
- *
- * @param time when it takes effect
- * @param prev the ops that it references; empty for a {@link Part#LEAVE}
- */
+/// The stored position of an op that is listed for clients. Other ops have none.
+///
+/// @param time when it takes effect
+/// @param prev the ops that it references; empty for a [Part#LEAVE]
 public record OpPosition(int depth, long time, Part part, List<Hash> prev) {
 
-  /** Why an op is listed. */
+  /// Why an op is listed.
   public enum Part {
-    /** The op is a head or an ancestor of one. */
+    /// The op is a head or an ancestor of one.
     COVERED,
-    /** The op is an authorized limited op from which no admin's op descends yet. */
+    /// The op is an authorized limited op from which no admin's op descends yet.
     LOOSE,
-    /** The op is outside the trunk, but its author gives up a role by it. */
+    /// The op is outside the trunk, but its author gives up a role by it.
     LEAVE
   }
 
   private static final int HEAD = 4 + 8 + 1;
 
-  /** Computes an op's position from those of its parents. */
+  /// Computes an op's position from those of its parents.
   public static OpPosition after(Collection<OpPosition> named, GroupOp op, Part part) {
     int depth = 0;
     for (OpPosition opPosition : named) {

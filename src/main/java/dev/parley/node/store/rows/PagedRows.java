@@ -9,7 +9,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Iterates over rows of a group, and holds no iterator of the database between two pages. */
+/// Iterates over rows of a group, and holds no iterator of the database between two pages.
 final class PagedRows<T> implements Iterator<T> {
 
   private static final int PAGE = 128;
@@ -19,7 +19,7 @@ final class PagedRows<T> implements Iterator<T> {
   private final BiFunction<byte[], byte[], T> read;
   private final Deque<T> page = new ArrayDeque<>();
 
-  /** Where the next page begins; null after the last one. */
+  /// Where the next page begins; null after the last one.
   private byte @Nullable [] next;
 
   PagedRows(Database database, byte[] prefix, byte[] first, BiFunction<byte[], byte[], T> read) {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Looks up how far users have read. */
+/// Looks up how far users have read.
 public final class ReadPositions {
 
   private final Database database;
@@ -22,10 +22,7 @@ public final class ReadPositions {
     return decode(database.get(Column.READS, Keys.readMark(user, chat)));
   }
 
-  /**
-   * Looks up the read positions for several {@linkplain Keys#readMark keys} in one multi-get, in
-   * order.
-   */
+  /// Looks up the read positions for several [keys][Keys#readMark] in one multi-get, in order.
   public List<@Nullable ReadPosition> at(List<byte[]> keys) {
     List<ReadPosition> positions = new ArrayList<>(keys.size());
     for (byte[] encoded : database.getReadable(Column.READS, keys)) {
@@ -34,7 +31,7 @@ public final class ReadPositions {
     return positions;
   }
 
-  /** Reads only two fields of the record, since hashing it would take longer than the lookup. */
+  /// Reads only two fields of the record, since hashing it would take longer than the lookup.
   private static @Nullable ReadPosition decode(byte @Nullable [] encoded) {
     if (encoded == null) {
       return null;

@@ -5,7 +5,7 @@ import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the progress of a rebuild step every few seconds. */
+/// Logs the progress of a rebuild step every few seconds.
 final class RebuildProgress implements LongConsumer {
 
   private static final Logger LOG = LoggerFactory.getLogger(RebuildProgress.class);
@@ -17,15 +17,13 @@ final class RebuildProgress implements LongConsumer {
   private long done;
   private long reportedAt = System.nanoTime();
 
-  /**
-   * @param expected about how many records the step reads
-   */
+  /// @param expected about how many records the step reads
   RebuildProgress(String step, long expected) {
     this.step = step;
     this.expected = expected;
   }
 
-  /** Adds the number of records read since the last call. */
+  /// Adds the number of records read since the last call.
   @Override
   public void accept(long records) {
     done += records;

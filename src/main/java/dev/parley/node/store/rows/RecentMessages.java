@@ -5,25 +5,23 @@ import dev.parley.protocol.Address;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The newest visible messages of a chat: a preview of the last one, and what is needed to count the
- * newest few.
- *
- * @param last the newest
- * @param activity the timestamp of the newest message. If messages of non-members hide it, theirs
- *     is used, so that they can't make a group look inactive.
- * @param lines the newest few, newest first
- * @param whole whether {@code lines} are all messages of the chat
- */
+/// The newest visible messages of a chat: a preview of the last one, and what is needed to count
+/// the newest few.
+///
+/// @param last the newest
+/// @param activity the timestamp of the newest message. If messages of non-members hide it, theirs
+///   is used, so that they can't make a group look inactive.
+/// @param lines the newest few, newest first
+/// @param whole whether `lines` are all messages of the chat
 public record RecentMessages(
     @Nullable Preview last, long activity, List<Line> lines, boolean whole) {
 
-  /** The number of recent messages cached per chat. Most conversations have few unread ones. */
+  /// The number of recent messages cached per chat. Most conversations have few unread ones.
   public static final int LINES = 8;
 
   public static final RecentMessages EMPTY = new RecentMessages(null, 0, List.of(), true);
 
-  /** The part of a message that is needed to count it as unread. */
+  /// The part of a message that is needed to count it as unread.
   public record Line(long hlc, Address author, boolean regular) {
 
     private boolean countsFor(Address reader) {
@@ -31,7 +29,7 @@ public record RecentMessages(
     }
   }
 
-  /** The number of unread lines after {@code position} for {@code reader}. */
+  /// The number of unread lines after `position` for `reader`.
   public int unread(Address reader, long position) {
     int unread = 0;
     for (Line line : lines) {
@@ -42,7 +40,7 @@ public record RecentMessages(
     return unread;
   }
 
-  /** Whether the lines contain all messages after {@code position}. */
+  /// Whether the lines contain all messages after `position`.
   public boolean reaches(long position) {
     return whole || !lines.isEmpty() && lines.getLast().hlc() <= position;
   }

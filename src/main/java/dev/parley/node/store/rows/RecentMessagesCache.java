@@ -14,16 +14,14 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A cache of the recent messages of chats, since an inbox needs those of hundreds of chats, from
- * everywhere on the disk. The writer invalidates entries before it answers, so readers see every
- * acknowledged message.
- */
+/// A cache of the recent messages of chats, since an inbox needs those of hundreds of chats, from
+/// everywhere on the disk. The writer invalidates entries before it answers, so readers see every
+/// acknowledged message.
 public final class RecentMessagesCache {
 
   private static final int MAX_BYTES = 16 << 20;
 
-  /** The approximate size of an entry without the content of its last message. */
+  /// The approximate size of an entry without the content of its last message.
   private static final int ENTRY_BYTES = 1_600;
 
   private final Cache<Hash, RecentMessages> cache =
@@ -33,13 +31,13 @@ public final class RecentMessagesCache {
           .executor(Runnable::run)
           .build();
 
-  /** The recent messages of {@code chat}, read if they are not cached. */
+  /// The recent messages of `chat`, read if they are not cached.
   public RecentMessages of(Hash chat, Function<Hash, RecentMessages> read) {
     // A concurrent write waits with its invalidation until the entry is stored.
     return cache.get(chat, read);
   }
 
-  /** Returns a chat's recent messages only if they are cached. */
+  /// Returns a chat's recent messages only if they are cached.
   public @Nullable RecentMessages ifKnown(Hash chat) {
     return cache.getIfPresent(chat);
   }

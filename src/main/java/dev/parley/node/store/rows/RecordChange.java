@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The addition or removal of a record, as input for the {@link SyncIndex}. */
+/// The addition or removal of a record, as input for the [SyncIndex].
 public record RecordChange(Domain domain, byte[] key, long hlc, boolean added) {
 
   private static final int LENGTH = 2 + Hash.LENGTH + Long.BYTES;
 
-  /** {@code domain[1] key[32] hlc[8] added[1]} of each change. */
+  /// `domain[1] key[32] hlc[8] added[1]` of each change.
   static byte[] encode(List<RecordChange> changes) {
     ByteBuffer out = ByteBuffer.allocate(LENGTH * changes.size());
     for (RecordChange change : changes) {

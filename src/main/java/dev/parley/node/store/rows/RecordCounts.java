@@ -7,18 +7,16 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.rocksdb.RocksIterator;
 
-/** The number of records in each domain. Any thread may read; only the writer's thread adds. */
+/// The number of records in each domain. Any thread may read; only the writer's thread adds.
 public final class RecordCounts {
 
   private final AtomicLongArray counts = new AtomicLongArray(Domain.values().length);
 
   RecordCounts() {}
 
-  /**
-   * Counts the stored records one by one.
-   *
-   * @param progress receives counts of processed records
-   */
+  /// Counts the stored records one by one.
+  ///
+  /// @param progress receives counts of processed records
   static RecordCounts scan(Database database, LongConsumer progress) {
     RecordCounts scanned = new RecordCounts();
     for (Domain domain : Domain.values()) {

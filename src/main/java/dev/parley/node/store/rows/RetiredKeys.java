@@ -22,16 +22,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads which keys of the roster are retired, and which keys have succeeded them. The rules are in
- * the documentation of the protocol, under "Key revocation".
- */
+/// Reads which keys of the roster are retired, and which keys have succeeded them. The rules are in
+/// the documentation of the protocol, under "Key revocation".
 public final class RetiredKeys {
 
-  /** The maximum number of replaced keys that are loaded. Each takes an admin's op. */
+  /// The maximum number of replaced keys that are loaded. Each takes an admin's op.
   private static final int MAX_SUCCESSIONS = 10_000;
 
-  /** The maximum number of consents to verify for one join. Honest devices sign one for a key. */
+  /// The maximum number of consents to verify for one join. Honest devices sign one for a key.
   private static final int MAX_CONSENTS = 16;
 
   private final GroupRows groups;
@@ -46,22 +44,18 @@ public final class RetiredKeys {
     return retiredBy(key) != null;
   }
 
-  /**
-   * Whether a key is excluded from the network regardless of its joins: it is retired, has left, or
-   * was removed.
-   */
+  /// Whether a key is excluded from the network regardless of its joins: it is retired, has left,
+  /// or was removed.
   public boolean isLockedOut(Address key) {
     return roster != null && hasLeftOrWasRemoved(key) && !isHeldByAdmin(key) || contains(key);
   }
 
-  /**
-   * Whether a key has left or was removed, even if the revoked add has since become unauthorized.
-   */
+  /// Whether a key has left or was removed, even if the revoked add has since become unauthorized.
   private boolean hasLeftOrWasRemoved(Address key) {
     return groups.member(rosterId(), key).hasLostRole() || groups.hasBan(rosterId(), key);
   }
 
-  /** An op that retires a key. */
+  /// An op that retires a key.
   public @Nullable Hash retiredBy(Address key) {
     if (roster == null) {
       return null;
@@ -89,7 +83,7 @@ public final class RetiredKeys {
         .anyMatch(grant -> grant.isOpen() && groups.linkOf(rosterId(), grant) == null);
   }
 
-  /** A key's leaves with a successor: one for each of the first two successors. */
+  /// A key's leaves with a successor: one for each of the first two successors.
   public List<Hash> leavesOf(Address key) {
     byte[] prefix = GroupKeys.of(rosterId(), GroupKeys.SUCCESSOR, key);
     byte[] one = firstKey(prefix, prefix);
@@ -100,7 +94,7 @@ public final class RetiredKeys {
     return Stream.of(one, other).filter(Objects::nonNull).map(GroupKeys::opOf).toList();
   }
 
-  /** The next key that has named a successor, from the start if {@code after} is null. */
+  /// The next key that has named a successor, from the start if `after` is null.
   public @Nullable Address nextLeaver(@Nullable Address after) {
     byte[] prefix = GroupKeys.prefix(rosterId(), GroupKeys.SUCCESSOR);
     byte[] from = after == null ? prefix : GroupKeys.of(rosterId(), GroupKeys.SUCCESSOR, after);
@@ -112,14 +106,14 @@ public final class RetiredKeys {
     return groups.scan(prefix, from, (key, _) -> key).findFirst().orElse(null);
   }
 
-  /** A position after all rows that begin with the first bytes of a key. */
+  /// A position after all rows that begin with the first bytes of a key.
   private static byte[] behind(byte[] key, int length) {
     byte[] behind = Arrays.copyOf(key, length + Address.LENGTH + Hash.LENGTH + 1);
     Arrays.fill(behind, length, behind.length, (byte) 0xff);
     return behind;
   }
 
-  /** Returns the keys whose leaves name a key as their successor, with its consent. */
+  /// Returns the keys whose leaves name a key as their successor, with its consent.
   public Set<Address> namersOf(Address successor) {
     return groups
         .ids(GroupKeys.of(rosterId(), GroupKeys.NAMED_SUCCESSOR, successor))
@@ -130,10 +124,8 @@ public final class RetiredKeys {
         .collect(Collectors.toSet());
   }
 
-  /**
-   * Returns the next key of a retired key: the only key that has joined, with its consent, by the
-   * youngest replacement link that has such a join.
-   */
+  /// Returns the next key of a retired key: the only key that has joined, with its consent, by the
+  /// youngest replacement link that has such a join.
   public Optional<Address> nextKey(Address old) {
     if (!contains(old)) {
       return Optional.empty();
@@ -158,7 +150,7 @@ public final class RetiredKeys {
         .map(GroupKeys::addressOf);
   }
 
-  /** Returns the keys whose chain of next keys leads to a key, the latest first. */
+  /// Returns the keys whose chain of next keys leads to a key, the latest first.
   public List<Address> earlierKeys(Address key) {
     List<Address> keys = new ArrayList<>(List.of(key));
     for (int i = 0; roster != null && i < keys.size() && keys.size() <= Limits.KEY_CHANGES; i++) {
@@ -174,7 +166,7 @@ public final class RetiredKeys {
     return List.copyOf(keys.subList(1, keys.size()));
   }
 
-  /** Loads all successions. */
+  /// Loads all successions.
   public People people() {
     Map<Address, Address> successors = new HashMap<>();
     groups

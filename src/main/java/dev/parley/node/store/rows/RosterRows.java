@@ -35,30 +35,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/** Reads the roster that the node obeys. A node that is not private has an empty one. */
+/// Reads the roster that the node obeys. A node that is not private has an empty one.
 public final class RosterRows {
 
   private static final byte[] INVALIDATIONS = "voidings".getBytes(StandardCharsets.US_ASCII);
 
-  /**
-   * The maximum number of nodes per author, since the holder of a node link can sign any number of
-   * adds.
-   */
+  /// The maximum number of nodes per author, since the holder of a node link can sign any number of
+  /// adds.
   private static final int MAX_NODES_OF_AUTHOR = 256;
 
-  /** The maximum number of nodes, which only a flood of node links reaches. */
+  /// The maximum number of nodes, which only a flood of node links reaches.
   public static final int MAX_NODES = 2_048;
 
-  /** The memory limit for loaded purges: about 4 500 typical ones. */
+  /// The memory limit for loaded purges: about 4 500 typical ones.
   private static final int MAX_PURGE_BYTES = 3_000_000;
 
-  /**
-   * How many of the newest account deletions are obeyed. They have their own limit, so that they
-   * displace no purge.
-   */
+  /// How many of the newest account deletions are obeyed. They have their own limit, so that they
+  /// displace no purge.
   public static final int MAX_DELETIONS = 2_000;
 
-  /** How many people may wait for approval. Joins at two nodes at once can make it more. */
+  /// How many people may wait for approval. Joins at two nodes at once can make it more.
   public static final int MAX_WAITING = 20;
 
   private final Database database;
@@ -73,7 +69,7 @@ public final class RosterRows {
     this.id = database.options().network();
   }
 
-  /** The network id, null if the node is not private. */
+  /// The network id, null if the node is not private.
   public @Nullable Hash id() {
     return id;
   }
@@ -92,7 +88,7 @@ public final class RosterRows {
     return settings;
   }
 
-  /** Returns the listed groups that all members join automatically. */
+  /// Returns the listed groups that all members join automatically.
   public List<Hash> groupsForEveryone() {
     return all(GroupKeys.CONFIGURE, (_, value) -> new Terms(Bytes.of(value)))
         .filter(terms -> terms.mentions(Term.EVERYONE))
@@ -101,12 +97,12 @@ public final class RosterRows {
         .orElse(List.of());
   }
 
-  /** Whether those who join by this add of a link wait for approval. */
+  /// Whether those who join by this add of a link wait for approval.
   public boolean needsApproval(Hash link) {
     return groups.needsApproval(rosterId(), link);
   }
 
-  /** Whether a key has joined only by links that require approval, even if it has left since. */
+  /// Whether a key has joined only by links that require approval, even if it has left since.
   public boolean lacksApproval(Address key) {
     Membership its = groups.member(rosterId(), key).membership();
     return its != null
@@ -114,9 +110,7 @@ public final class RosterRows {
         && its.grants().stream().allMatch(this::isRequest);
   }
 
-  /**
-   * Whether the add with this HLC timestamp was the first to admit a key that has asked to join.
-   */
+  /// Whether the add with this HLC timestamp was the first to admit a key that has asked to join.
   public boolean wasApprovedAt(Address key, long hlc) {
     Membership its = groups.member(rosterId(), key).membership();
     return its != null
@@ -133,22 +127,20 @@ public final class RosterRows {
     return link != null && needsApproval(link.id());
   }
 
-  /** Whether no admin has decided on a key's request to join. */
+  /// Whether no admin has decided on a key's request to join.
   public boolean hasOpenRequest(Address key) {
     return groups.role(rosterId(), key) != null && lacksApproval(key) && !retired.isLockedOut(key);
   }
 
-  /** Lazily streams everybody who has ever joined by a link with approval, with duplicates. */
+  /// Lazily streams everybody who has ever joined by a link with approval, with duplicates.
   public Stream<Address> applicants() {
     return all(GroupKeys.APPROVAL, (key, _) -> GroupKeys.opOf(key)).toList().stream()
         .flatMap(link -> groups.addedBy(rosterId(), link))
         .map(Map.Entry::getValue);
   }
 
-  /**
-   * The authorized purges that are not cancelled, oldest first. The oldest are left out if not all
-   * fit in memory.
-   */
+  /// The authorized purges that are not cancelled, oldest first. The oldest are left out if not all
+  /// fit in memory.
   public List<MemberOp> purges() {
     Deque<MemberOp> newest = new ArrayDeque<>();
     Iterator<MemberOp> ops = ops(GroupKeys.PURGE).iterator();
@@ -164,7 +156,7 @@ public final class RosterRows {
     return hasCancellation ? withoutCancelled(newest) : List.copyOf(newest);
   }
 
-  /** Returns the keys of deleted accounts, each with the last signed time that is covered. */
+  /// Returns the keys of deleted accounts, each with the last signed time that is covered.
   public Map<Address, Long> deletedAccounts() {
     List<MemberOp> leaves =
         ops(GroupKeys.DELETION)
@@ -186,7 +178,7 @@ public final class RosterRows {
     return deleted;
   }
 
-  /** Applies all cancellations, including those in purges that are cancelled or too old to obey. */
+  /// Applies all cancellations, including those in purges that are cancelled or too old to obey.
   private List<MemberOp> withoutCancelled(Collection<MemberOp> ops) {
     Map<Hash, MemberOp> byId = new LinkedHashMap<>();
     ops.forEach(op -> byId.put(op.key(), op));
@@ -199,22 +191,20 @@ public final class RosterRows {
         .map(op -> requireNonNull(groups.op(rosterId(), op)));
   }
 
-  /** A number that grows whenever a key may have lost its last authorized add. */
+  /// A number that grows whenever a key may have lost its last authorized add.
   public long invalidations() {
     byte[] stored = database.metadata(INVALIDATIONS);
     return stored == null ? 0 : Keys.longAt(stored, 0);
   }
 
-  /**
-   * Increments the counter of invalidated adds. Call it on the writer's thread, before the change
-   * is written.
-   */
+  /// Increments the counter of invalidated adds. Call it on the writer's thread, before the change
+  /// is written.
   public void countInvalidation() throws RocksDBException {
     database.metadata(
         INVALIDATIONS, ByteBuffer.allocate(Long.BYTES).putLong(invalidations() + 1).array());
   }
 
-  /** Returns the roster's nodes, without duplicates. */
+  /// Returns the roster's nodes, without duplicates.
   public List<RosterSummary.Node> nodes() {
     Map<Address, RosterSummary.Node> nodes = new LinkedHashMap<>();
     Map<Address, Integer> byAuthor = new HashMap<>();
@@ -228,7 +218,7 @@ public final class RosterRows {
     return List.copyOf(nodes.values());
   }
 
-  /** The keys that are or were nodes. */
+  /// The keys that are or were nodes.
   public Stream<Address> currentAndFormerNodes() {
     return all(GroupKeys.LIMITED, LimitedRow::decode)
         .filter(add -> add.role() == Role.NODE)
@@ -240,7 +230,7 @@ public final class RosterRows {
     return id != null && groups.limited(id, key).anyMatch(add -> add.role() == Role.NODE);
   }
 
-  /** Lazily streams the distinct keys that have an authorized add in the roster. */
+  /// Lazily streams the distinct keys that have an authorized add in the roster.
   public Stream<Address> keys() {
     if (id == null) {
       return Stream.empty();
@@ -278,12 +268,12 @@ public final class RosterRows {
     return isNode(key) ? RosterStatus.NODE : RosterStatus.FORMER;
   }
 
-  /** Whether a key is a node now, even if a replicated op has also made it a person. */
+  /// Whether a key is a node now, even if a replicated op has also made it a person.
   public boolean isNode(Address key) {
     return id != null && groups.ids(GroupKeys.of(id, GroupKeys.NODE, key)).findAny().isPresent();
   }
 
-  /** Whether an add would give a second role to the key of a person, a link or a node. */
+  /// Whether an add would give a second role to the key of a person, a link or a node.
   public boolean isSecondRole(Address key, Role role) {
     boolean hadRole =
         role.isLimited()
@@ -292,7 +282,7 @@ public final class RosterRows {
     return !hadRole && groups.hasAdd(rosterId(), key);
   }
 
-  /** Whether a key has the roster status of a former member, but has never been a person. */
+  /// Whether a key has the roster status of a former member, but has never been a person.
   public boolean isFormerLinkOrNode(Address key) {
     return statusOf(key) == RosterStatus.FORMER
         && groups.member(rosterId(), key).equals(MemberRow.STRANGER);

@@ -23,20 +23,18 @@ import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The index for anti-entropy sync: the Merkle tree and the record count of each domain. Both are
- * checkpointed periodically. Each write appends to a journal in the same batch, and startup replays
- * the entries after the checkpoint, so its time does not depend on the store's size, even after a
- * crash. Any thread may read; only the writer's thread writes.
- */
+/// The index for anti-entropy sync: the Merkle tree and the record count of each domain. Both are
+/// checkpointed periodically. Each write appends to a journal in the same batch, and startup
+/// replays the entries after the checkpoint, so its time does not depend on the store's size, even
+/// after a crash. Any thread may read; only the writer's thread writes.
 public final class SyncIndex {
 
   private static final Logger LOG = LoggerFactory.getLogger(SyncIndex.class);
 
-  /** A checkpoint follows this many changes, and takes about a millisecond. */
+  /// A checkpoint follows this many changes, and takes about a millisecond.
   static final int CHECKPOINT_AFTER = 256;
 
-  /** The journal is truncated less often, since each range deletion slows down later reads. */
+  /// The journal is truncated less often, since each range deletion slows down later reads.
   static final int TRUNCATE_AFTER = 65_536;
 
   private static final byte FORMAT = 2;
@@ -46,12 +44,12 @@ public final class SyncIndex {
   private final RecordCounts counts;
   private final Map<Domain, MerkleTree> trees = new EnumMap<>(Domain.class);
 
-  /** The number of the next journal entry. */
+  /// The number of the next journal entry.
   private long nextEntry;
 
   private long changesSinceCheckpoint;
 
-  /** The first checkpoint truncates what earlier runs have left. */
+  /// The first checkpoint truncates what earlier runs have left.
   private long changesSinceTruncation = TRUNCATE_AFTER;
 
   private SyncIndex(Database database, RecordCounts counts) {
@@ -62,10 +60,8 @@ public final class SyncIndex {
     }
   }
 
-  /**
-   * Loads the sync index's checkpoint, or rebuilds the index from the records if that is corrupt or
-   * missing.
-   */
+  /// Loads the sync index's checkpoint, or rebuilds the index from the records if that is corrupt
+  /// or missing.
   public static SyncIndex open(Database database) {
     String problem = "a table is damaged";
     if (!database.damage().columns().contains(Column.DIGESTS.columnName())) {
@@ -85,12 +81,12 @@ public final class SyncIndex {
     }
   }
 
-  /** Loads the index of a read-only database, without rebuilding it. */
+  /// Loads the index of a read-only database, without rebuilding it.
   public static ReadOnly read(Database database) {
     return new ReadOnly(database, tryLoad(database).orElse(null));
   }
 
-  /** The index of a read-only database. It scans the records if the checkpoint cannot be used. */
+  /// The index of a read-only database. It scans the records if the checkpoint cannot be used.
   public static final class ReadOnly {
 
     private final Database database;
@@ -105,11 +101,9 @@ public final class SyncIndex {
       return saved == null ? RecordCounts.scan(database, _ -> {}) : saved.counts();
     }
 
-    /**
-     * Returns the Merkle root of a domain.
-     *
-     * @throws StoreException if records that are needed for it cannot be read
-     */
+    /// Returns the Merkle root of a domain.
+    ///
+    /// @throws StoreException if records that are needed for it cannot be read
     public RangeDigest root(Domain domain) {
       return saved == null ? MerkleTree.computeRoot(database, domain) : saved.tree(domain).root();
     }
@@ -180,7 +174,7 @@ public final class SyncIndex {
     return index;
   }
 
-  /** The count of the last run, or else an estimate from the size of the timeline. */
+  /// The count of the last run, or else an estimate from the size of the timeline.
   private static long expectedRecords(Database database) {
     long counted = database.recovery().acknowledged().records();
     long bytes = database.property(Column.TIMELINE, "rocksdb.live-sst-files-size");
@@ -204,7 +198,7 @@ public final class SyncIndex {
     return requireNonNull(trees.get(domain));
   }
 
-  /** Writes the rows of records atomically with their changes. */
+  /// Writes the rows of records atomically with their changes.
   public void write(WriteBatch rows, List<RecordChange> changes) throws RocksDBException {
     long records = counts.total();
     for (RecordChange change : changes) {
@@ -231,7 +225,7 @@ public final class SyncIndex {
     changesSinceTruncation += changes.size();
   }
 
-  /** A failure is not propagated, since the records are already written. */
+  /// A failure is not propagated, since the records are already written.
   private void checkpointIfDue() {
     try {
       if (changesSinceCheckpoint >= CHECKPOINT_AFTER) {
@@ -242,7 +236,7 @@ public final class SyncIndex {
     }
   }
 
-  /** The header is written last, so that a crash before it only repeats the checkpoint. */
+  /// The header is written last, so that a crash before it only repeats the checkpoint.
   private void checkpoint() throws RocksDBException {
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES).put(FORMAT).putLong(nextEntry);
     for (Domain domain : Domain.values()) {
@@ -264,12 +258,10 @@ public final class SyncIndex {
     }
   }
 
-  /**
-   * Verifies the checkpoint against the records. An unloadable checkpoint is not reported, since
-   * the next startup rebuilds it.
-   *
-   * @param disagreement receives a row's key, and a description of the mismatch
-   */
+  /// Verifies the checkpoint against the records. An unloadable checkpoint is not reported, since
+  /// the next startup rebuilds it.
+  ///
+  /// @param disagreement receives a row's key, and a description of the mismatch
   public static void verify(Database database, BiConsumer<byte[], String> disagreement) {
     tryLoad(database).ifPresent(saved -> saved.verify(disagreement));
   }

@@ -12,16 +12,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Reads the items of a domain's records, range by range, from one snapshot of the timeline. */
+/// Reads the items of a domain's records, range by range, from one snapshot of the timeline.
 public final class TimelineScan implements AutoCloseable {
 
   private final Domain domain;
   private final RocksIterator rows;
 
-  /** The key at the iterator; null at the end of the column. */
+  /// The key at the iterator; null at the end of the column.
   private byte @Nullable [] key;
 
-  /** The start of a key range before the iterator that is known to be empty. */
+  /// The start of a key range before the iterator that is known to be empty.
   private byte @Nullable [] emptyFrom;
 
   public TimelineScan(Database database, Domain domain) {
@@ -29,7 +29,7 @@ public final class TimelineScan implements AutoCloseable {
     this.rows = database.scanOnce(Column.TIMELINE);
   }
 
-  /** Passes each item to {@code each} until it returns false; true if it never did. */
+  /// Passes each item to `each` until it returns false; true if it never did.
   public boolean items(List<Range> ranges, Predicate<byte[]> each) {
     for (Range range : ranges) {
       if (!range.isEmpty() && !items(range, each)) {
@@ -54,9 +54,7 @@ public final class TimelineScan implements AutoCloseable {
     return true;
   }
 
-  /**
-   * Positions the iterator. Adjacent ranges skip the seek, which is slow across many tombstones.
-   */
+  /// Positions the iterator. Adjacent ranges skip the seek, which is slow across many tombstones.
   private void seek(byte[] first) {
     boolean isThere =
         emptyFrom != null
@@ -76,7 +74,7 @@ public final class TimelineScan implements AutoCloseable {
     return bytes;
   }
 
-  /** The id or key of an item's record. */
+  /// The id or key of an item's record.
   public static Hash keyOf(byte[] item) {
     return Keys.hash(item, 0);
   }

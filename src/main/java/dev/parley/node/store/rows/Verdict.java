@@ -5,21 +5,21 @@ import dev.parley.node.bus.Refusal;
 import dev.parley.protocol.Hash;
 import java.util.List;
 
-/** The result of a rule that decides whether a client's record is stored. */
+/// The result of a rule that decides whether a client's record is stored.
 public sealed interface Verdict {
 
-  /** The record may be stored. */
+  /// The record may be stored.
   record Accepted() implements Verdict {}
 
-  /** The op is not stored, since what it asks for has been in effect since this HLC timestamp. */
+  /// The op is not stored, since what it asks for has been in effect since this HLC timestamp.
   record Redundant(long hlc) implements Verdict {}
 
   record Rejected(Refusal reason) implements Verdict {}
 
-  /** The op must be signed again, as a descendant of these limited ops and of the current heads. */
+  /// The op must be signed again, as a descendant of these limited ops and of the current heads.
   record MissingAncestors(List<Hash> limitedOps) implements Verdict {}
 
-  /** What follows an accepting rule: another rule, or the write. */
+  /// What follows an accepting rule: another rule, or the write.
   interface Step<T, E extends Exception> {
     T run() throws E;
   }
@@ -44,14 +44,13 @@ public sealed interface Verdict {
     return this instanceof Rejected rejected && rejected.reason() == reason;
   }
 
-  /** Applies the next rule, unless this one has decided against storing the record. */
+  /// Applies the next rule, unless this one has decided against storing the record.
   default <E extends Exception> Verdict and(Step<Verdict, E> next) throws E {
     return isAccepted() ? next.run() : this;
   }
 
-  /**
-   * Returns the outcome for the record with this key, which is that of the write if it is accepted.
-   */
+  /// Returns the outcome for the record with this key, which is that of the write if it is
+  /// accepted.
   default <E extends Exception> Outcome outcome(Hash key, Step<Outcome, E> write) throws E {
     return switch (this) {
       case Accepted _ -> write.run();

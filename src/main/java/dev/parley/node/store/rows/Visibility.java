@@ -17,12 +17,10 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/**
- * Decides which messages of a chat are visible. In a dialog, all are. In a group, the author must
- * be a member now, or have been one when the message was timestamped. In a channel, the author must
- * be or have been an admin in the same way, unless it takes responses. This is computed on each
- * read, so that late ops cannot make replicas differ.
- */
+/// Decides which messages of a chat are visible. In a dialog, all are. In a group, the author must
+/// be a member now, or have been one when the message was timestamped. In a channel, the author
+/// must be or have been an admin in the same way, unless it takes responses. This is computed on
+/// each read, so that late ops cannot make replicas differ.
 public final class Visibility implements AutoCloseable {
 
   private final Database database;
@@ -31,12 +29,10 @@ public final class Visibility implements AutoCloseable {
   private final Hash chat;
   private final BiPredicate<Group, Role> permission;
 
-  /** Caches whether each author may write now, which decides nearly all messages. */
+  /// Caches whether each author may write now, which decides nearly all messages.
   private final Map<Address, Boolean> mayWrite = new HashMap<>();
 
-  /**
-   * The iterator over role history, opened lazily for the first author who may not currently post.
-   */
+  /// The iterator over role history, opened lazily for the first author who may not currently post.
   private @Nullable RocksIterator roleChanges;
 
   private Visibility(
@@ -48,40 +44,36 @@ public final class Visibility implements AutoCloseable {
     this.chat = chat;
   }
 
-  /**
-   * The visibility in {@code chat}.
-   *
-   * @param group null for a dialog
-   */
+  /// The visibility in `chat`.
+  ///
+  /// @param group null for a dialog
   public static Visibility of(Database database, @Nullable Group group, Hash chat) {
     return new Visibility(database, group, chat, Group::maySend);
   }
 
-  /**
-   * Returns a filter that also hides the responses in a channel, which affect neither unread counts
-   * nor the inbox order.
-   */
+  /// Returns a filter that also hides the responses in a channel, which affect neither unread
+  /// counts nor the inbox order.
   public static Visibility withoutResponses(Database database, @Nullable Group group, Hash chat) {
     return new Visibility(database, group, chat, Group::mayWrite);
   }
 
-  /** Whether members see a message of a group or channel, given the ops received so far. */
+  /// Whether members see a message of a group or channel, given the ops received so far.
   public static boolean isVisible(Database database, Message message) {
     return isVisible(database, message.chat(), message.kind(), message, Group::maySend);
   }
 
-  /** Whether a visible message is only a response in a channel. */
+  /// Whether a visible message is only a response in a channel.
   public static boolean isResponse(Database database, Message message) {
     return message.kind() == ChatKind.CHANNEL && !mayWrite(database, message);
   }
 
-  /** Whether {@link #withoutResponses} allows a message, with or without {@code to}. */
+  /// Whether [#withoutResponses] allows a message, with or without `to`.
   public static boolean mayWrite(Database database, Message message) {
     return message.kind() == ChatKind.DM
         || isVisible(database, message.chat(), message.kind(), message, Group::mayWrite);
   }
 
-  /** Whether members see the record of a file. */
+  /// Whether members see the record of a file.
   public static boolean isVisible(Database database, FileRecord file) {
     return isVisible(database, file.chat(), file.kind(), file, Group::mayWrite);
   }
@@ -101,13 +93,13 @@ public final class Visibility implements AutoCloseable {
     }
   }
 
-  /** Whether the message of a row is visible. */
+  /// Whether the message of a row is visible.
   public boolean allows(byte[] key, byte[] value) {
     return group == null
         || allows(MessageValue.kind(value), MessageValue.author(value), MessageKeys.hlcOf(key));
   }
 
-  /** Whether a message is visible; {@code kind} is the kind of chat that its author signed. */
+  /// Whether a message is visible; `kind` is the kind of chat that its author signed.
   boolean allows(ChatKind kind, Address author, long hlc) {
     // Anyone can sign a message to a channel as if it were a group, where all may write.
     return kind == requireNonNull(group).kind()

@@ -1,4 +1,4 @@
-/** The layout of records on disk: column families, keys, values, write batches and digests. */
+/// The layout of records on disk: column families, keys, values, write batches and digests.
 @NullMarked
 package dev.parley.node.store.rows;
 

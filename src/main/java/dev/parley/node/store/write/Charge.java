@@ -4,7 +4,7 @@ import dev.parley.base.TokenBuckets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The tokens that one record has taken from daily allowances. Confined to the writer's thread. */
+/// The tokens that one record has taken from daily allowances. Confined to the writer's thread.
 final class Charge {
 
   private final long nowMs;
@@ -14,7 +14,7 @@ final class Charge {
     this.nowMs = nowMs;
   }
 
-  /** Takes tokens from a payer's allowance if it has enough. */
+  /// Takes tokens from a payer's allowance if it has enough.
   <K> boolean tryTake(TokenBuckets<K> allowance, K payer, int tokens) {
     if (!allowance.tryTake(payer, tokens, nowMs)) {
       return false;
@@ -23,7 +23,7 @@ final class Charge {
     return true;
   }
 
-  /** Returns all tokens to their allowances. */
+  /// Returns all tokens to their allowances.
   void refund() {
     refunds.forEach(Runnable::run);
   }

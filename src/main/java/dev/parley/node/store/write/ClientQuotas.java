@@ -37,63 +37,52 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/**
- * Enforces quotas and daily allowances on this node's clients. It rejects files and large messages
- * above the quota or on a low disk, too many small records above the quota, and too many messages,
- * ops, identities or read positions per day. Records from peers are exempt, since replicas must
- * converge. Confined to the writer's thread.
- */
+/// Enforces quotas and daily allowances on this node's clients. It rejects files and large messages
+/// above the quota or on a low disk, too many small records above the quota, and too many messages,
+/// ops, identities or read positions per day. Records from peers are exempt, since replicas must
+/// converge. Confined to the writer's thread.
 public final class ClientQuotas {
 
-  /** The content size above which a message is large. The largest key grant has 23.4 KiB. */
+  /// The content size above which a message is large. The largest key grant has 23.4 KiB.
   static final int MAX_SHORT_BYTES = 24 * 1024;
 
-  /** The daily allowance, and burst size, of a user who is over quota. */
+  /// The daily allowance, and burst size, of a user who is over quota.
   static final int MAX_BYTES_PER_DAY = 1_000_000;
 
-  /**
-   * The daily allowance per user for group ops at a private node: about 9 000 ops, or 900 pictures.
-   */
+  /// The daily allowance per user for group ops at a private node: about 9 000 ops, or 900
+  /// pictures.
   private static final int MAX_OP_BYTES_PER_DAY = 5_000_000;
 
-  /** The daily allowance for identities at a private node: 58 of the largest. */
+  /// The daily allowance for identities at a private node: 58 of the largest.
   private static final int MAX_IDENTITY_BYTES_PER_DAY = 500_000;
 
-  /** The daily allowance for read positions at a private node: about 9 000. */
+  /// The daily allowance for read positions at a private node: about 9 000.
   private static final int MAX_READ_BYTES_PER_DAY = 5_000_000;
 
-  /**
-   * The daily allowance for messages at a private node: the grants of 70 keys for 1 000 readers.
-   */
+  /// The daily allowance for messages at a private node: the grants of 70 keys for 1 000 readers.
   private static final int MAX_MESSAGE_BYTES_PER_DAY = 100_000_000;
 
-  /** How many listed groups a member who is no admin may ask for in a day. */
+  /// How many listed groups a member who is no admin may ask for in a day.
   private static final int MAX_LISTED_GROUPS_PER_DAY = 3;
 
-  /**
-   * The allowance charged to an op for each row that the writer scans, even if the op is rejected.
-   */
+  /// The allowance charged to an op for each row that the writer scans, even if the op is rejected.
   private static final int BYTES_PER_ROW = 10;
 
-  /** The number of users that each rate limit tracks. */
+  /// The number of users that each rate limit tracks.
   private static final int MAX_USERS = 10_000;
 
   private static final int DAY_SECONDS = 86_400;
 
-  /**
-   * The key of a user's op allowance. Removals have a separate one, so that other ops cannot
-   * exhaust it.
-   */
+  /// The key of a user's op allowance. Removals have a separate one, so that other ops cannot
+  /// exhaust it.
   private record OpAllowance(Address user, boolean isForRemovals) {}
 
-  /**
-   * The space that a record needs.
-   *
-   * @param bytes the record's size, without a file's content
-   * @param isLarge whether the record adds a file, or is a large message
-   * @param payer whose quota applies; null if the network has no quota
-   * @param isOverQuota whether the payer's stored bytes and the record together exceed the quota
-   */
+  /// The space that a record needs.
+  ///
+  /// @param bytes the record's size, without a file's content
+  /// @param isLarge whether the record adds a file, or is a large message
+  /// @param payer whose quota applies; null if the network has no quota
+  /// @param isOverQuota whether the payer's stored bytes and the record together exceed the quota
   private record Usage(int bytes, boolean isLarge, @Nullable Address payer, boolean isOverQuota) {}
 
   private final Database database;
@@ -105,10 +94,8 @@ public final class ClientQuotas {
   private final TokenBuckets<Address> allowances = daily(MAX_BYTES_PER_DAY);
   private final TokenBuckets<OpAllowance> opAllowances = daily(MAX_OP_BYTES_PER_DAY);
 
-  /**
-   * Daily traffic limits. Replaced and erased records use no quota, but other devices have
-   * downloaded them.
-   */
+  /// Daily traffic limits. Replaced and erased records use no quota, but other devices have
+  /// downloaded them.
   private final Map<Domain, TokenBuckets<Address>> trafficAllowances =
       Map.of(
           Domain.MESSAGES,
@@ -118,12 +105,12 @@ public final class ClientQuotas {
           Domain.READS,
           daily(MAX_READ_BYTES_PER_DAY));
 
-  /** The rate limit on creating listed groups. A token is a second, so a full bucket is a day. */
+  /// The rate limit on creating listed groups. A token is a second, so a full bucket is a day.
   private final TokenBuckets<Address> listedGroups = new TokenBuckets<>(1, DAY_SECONDS, MAX_USERS);
 
   private boolean isDiskLow;
 
-  /** The earlier keys of users, as of a version of the roster. */
+  /// The earlier keys of users, as of a version of the roster.
   private final Map<Address, List<Address>> predecessors = new BoundedMap<>(MAX_USERS);
 
   private long rosterVersion;
@@ -145,22 +132,20 @@ public final class ClientQuotas {
     isDiskLow = isLow;
   }
 
-  /** The length of the largest file before encryption; 0 for no limit. */
+  /// The length of the largest file before encryption; 0 for no limit.
   public static long largestFile(RosterSummary network, StoreOptions options) {
     return network.id() == null ? options.files().largest() : network.settings().largestFile();
   }
 
-  /** Checks the quotas for a re-uploaded record, and charges the allowances of its sender. */
+  /// Checks the quotas for a re-uploaded record, and charges the allowances of its sender.
   Verdict check(SignedRecord record, Address sender) throws RocksDBException {
     return check(record, sender, new Charge(clock.nowMs()));
   }
 
-  /**
-   * Checks the quotas and the allowances for a client's record.
-   *
-   * @param sender whose daily allowances are charged; null for the author's
-   * @param charge collects the tokens that are taken
-   */
+  /// Checks the quotas and the allowances for a client's record.
+  ///
+  /// @param sender whose daily allowances are charged; null for the author's
+  /// @param charge collects the tokens that are taken
   Verdict check(SignedRecord record, @Nullable Address sender, Charge charge)
       throws RocksDBException {
     RosterSummary network = roster.current();
@@ -200,7 +185,7 @@ public final class ClientQuotas {
     return new Usage(bytes, fileBytes > 0 || isLargeMessage, payer, isOverQuota);
   }
 
-  /** Charges an op to the daily allowance of a private node, and then checks the space. */
+  /// Charges an op to the daily allowance of a private node, and then checks the space.
   private Verdict checkOp(
       MemberOp op, @Nullable Address sender, Usage usage, Charge charge, Hash rosterId)
       throws RocksDBException {
@@ -215,7 +200,7 @@ public final class ClientQuotas {
     return op.type() == OpType.REMOVE ? accepted() : checkSpace(op, sender, usage, charge);
   }
 
-  /** Charges a record to its daily traffic limit at a private node, and then checks the space. */
+  /// Charges a record to its daily traffic limit at a private node, and then checks the space.
   private Verdict checkTraffic(
       SignedRecord record, @Nullable Address sender, Usage usage, Charge charge)
       throws RocksDBException {
@@ -228,7 +213,7 @@ public final class ClientQuotas {
     return checkSpace(record, sender, usage, charge);
   }
 
-  /** Checks the quota and the disk. Above the quota, a small record is charged to an allowance. */
+  /// Checks the quota and the disk. Above the quota, a small record is charged to an allowance.
   private Verdict checkSpace(
       SignedRecord record, @Nullable Address sender, Usage usage, Charge charge)
       throws RocksDBException {
@@ -244,10 +229,8 @@ public final class ClientQuotas {
     return rejectIf(!isAllowed, Refusal.TOO_FAST_ABOVE_QUOTA);
   }
 
-  /**
-   * Checks the limits of an op that the node has signed, so that no member can exhaust the
-   * allowance for maintaining listed groups.
-   */
+  /// Checks the limits of an op that the node has signed, so that no member can exhaust the
+  /// allowance for maintaining listed groups.
   private Verdict checkOwnOp(MemberOp op, Charge charge) {
     Address founder = op.type() == OpType.CREATE ? op.terms().address(Term.INVITER) : null;
     boolean isAllowed =
@@ -257,10 +240,8 @@ public final class ClientQuotas {
     return rejectIf(!isAllowed, Refusal.TOO_MANY_GROUPS);
   }
 
-  /**
-   * Charges the rows scanned for a client's op, whether it was applied or rejected. The sender is
-   * as in {@link #check}.
-   */
+  /// Charges the rows scanned for a client's op, whether it was applied or rejected. The sender is
+  /// as in [#check].
   void chargeWork(MemberOp op, @Nullable Address sender, long scannedRows) {
     if (rosterRows.id() != null && !op.chat().equals(rosterRows.id())) {
       int bytes = (int) Math.min(MAX_OP_BYTES_PER_DAY, scannedRows * BYTES_PER_ROW);
@@ -272,10 +253,8 @@ public final class ClientQuotas {
     return new OpAllowance(sender == null ? payer(op) : sender, op.type() == OpType.REMOVE);
   }
 
-  /**
-   * Returns the user to charge: the author, or for a join the invitee. Invite links are free to
-   * create, so they must not have quotas of their own.
-   */
+  /// Returns the user to charge: the author, or for a join the invitee. Invite links are free to
+  /// create, so they must not have quotas of their own.
   private Address payer(SignedRecord record) {
     return record instanceof MemberOp op
             && op.type() == OpType.ADD
@@ -285,10 +264,8 @@ public final class ClientQuotas {
         : record.author();
   }
 
-  /**
-   * Returns a user's stored bytes, including those of earlier keys, so that a key change does not
-   * reset the quota.
-   */
+  /// Returns a user's stored bytes, including those of earlier keys, so that a key change does not
+  /// reset the quota.
   private long bytesOf(Address user) {
     if (rosterVersion != roster.current().version()) {
       rosterVersion = roster.current().version();
@@ -307,7 +284,7 @@ public final class ClientQuotas {
     }
   }
 
-  /** Whether the record is stored already, or replaces an identity or a read position. */
+  /// Whether the record is stored already, or replaces an identity or a read position.
   private boolean takesNoSpace(SignedRecord record) throws RocksDBException {
     batch.flushIfTouched(record.key());
     return database.get(Column.seen(record.domain()), record.key().view()) != null;

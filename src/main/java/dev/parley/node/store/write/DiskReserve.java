@@ -13,18 +13,16 @@ import dev.parley.protocol.records.SignedRecord;
 import java.util.Collections;
 import java.util.Set;
 
-/**
- * Decides which records may use the free space that {@code min_free_disk_mb} keeps. After a flood
- * has filled the disks, an admin's removal and purge must still be stored at every node, or the
- * network could not recover. Confined to the writer's thread.
- *
- * <p>Any op of the roster may use the first half, and so may the withdrawal of a file, which frees
- * space. A hostile node can make any number of those, so the rest is for the ops of admins, and for
- * the ops without which these cannot be applied.
- */
+/// Decides which records may use the free space that `min_free_disk_mb` keeps. After a flood has
+/// filled the disks, an admin's removal and purge must still be stored at every node, or the
+/// network could not recover. Confined to the writer's thread.
+///
+/// Any op of the roster may use the first half, and so may the withdrawal of a file, which frees
+/// space. A hostile node can make any number of those, so the rest is for the ops of admins, and
+/// for the ops without which these cannot be applied.
 final class DiskReserve {
 
-  /** The maximum number of tracked parents of admins' ops, which may also use the disk reserve. */
+  /// The maximum number of tracked parents of admins' ops, which may also use the disk reserve.
   private static final int MAX_NEEDED = 16_384;
 
   private final RosterRows roster;

@@ -16,25 +16,23 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Schedules the deletion of expired records: short slices on the writer's thread, with pauses in
- * which it is free for sends. Afterwards another thread frees the disk space. Confined to the
- * writer's thread.
- */
+/// Schedules the deletion of expired records: short slices on the writer's thread, with pauses in
+/// which it is free for sends. Afterwards another thread frees the disk space. Confined to the
+/// writer's thread.
 final class Expiry {
 
   private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
 
-  /** The delay of the first expiry run, which keeps it out of the startup. */
+  /// The delay of the first expiry run, which keeps it out of the startup.
   static final long FIRST_RUN_MS = 60_000;
 
-  /** The deletions per step, which take about as long as one send. */
+  /// The deletions per step, which take about as long as one send.
   static final int SLICE = 32;
 
-  /** A pause is this many times as long as a slice, so most sends find the writer free. */
+  /// A pause is this many times as long as a slice, so most sends find the writer free.
   private static final int PAUSE_FACTOR = 3;
 
-  /** Limits the pause after a slice that had to wait, for the disk or the garbage collector. */
+  /// Limits the pause after a slice that had to wait, for the disk or the garbage collector.
   private static final long MAX_PAUSE_MS = 50;
 
   private final Vertx vertx;
@@ -46,20 +44,18 @@ final class Expiry {
   private long timer = -1;
   private Promise<Void> runEnded = Promise.promise();
 
-  /** The records that this run has deleted. */
+  /// The records that this run has deleted.
   private long deleted;
 
-  /** The records that can expire and were stored since the last slice. */
+  /// The records that can expire and were stored since the last slice.
   private long stored;
 
   private volatile boolean stopped;
 
-  /** The last compaction that an operator has asked for. The compacting thread sets its percent. */
+  /// The last compaction that an operator has asked for. The compacting thread sets its percent.
   private volatile Compaction requested = Compaction.NONE;
 
-  /**
-   * @param name of the thread that compacts
-   */
+  /// @param name of the thread that compacts
   Expiry(Vertx vertx, String name, Database database, RecordWrites writes) {
     this.vertx = vertx;
     this.database = database;
@@ -80,21 +76,19 @@ final class Expiry {
             });
   }
 
-  /** Starts an expiry run immediately. The future completes when it has ended. */
+  /// Starts an expiry run immediately. The future completes when it has ended.
   Future<Void> runNow() {
     schedule(1);
     return runEnded.future();
   }
 
-  /**
-   * Enlarges the next expiry slice by the number of records just stored, so that expiry outpaces
-   * writes under any load.
-   */
+  /// Enlarges the next expiry slice by the number of records just stored, so that expiry outpaces
+  /// writes under any load.
   void stored(long records) {
     stored += records;
   }
 
-  /** Deletes one slice, and schedules the next slice or the next run. */
+  /// Deletes one slice, and schedules the next slice or the next run.
   void slice() {
     if (stopped) {
       return;
@@ -124,10 +118,8 @@ final class Expiry {
     runEnded = Promise.promise();
   }
 
-  /**
-   * Handles an operator's compaction request. A running compaction finishes before the new one
-   * starts.
-   */
+  /// Handles an operator's compaction request. A running compaction finishes before the new one
+  /// starts.
   Compaction answer(Compaction.Request request) {
     if (request.start() && !requested.running()) {
       requested = Compaction.begun(DatabaseDirectory.bytes(database.directory()));
@@ -136,10 +128,8 @@ final class Expiry {
     return requested;
   }
 
-  /**
-   * Compacts if enough space is reclaimable, if SST files still hold purged or retracted records,
-   * or on an operator's request.
-   */
+  /// Compacts if enough space is reclaimable, if SST files still hold purged or retracted records,
+  /// or on an operator's request.
   void freeSpace() {
     if (stopped || compacting) {
       return;
@@ -210,7 +200,7 @@ final class Expiry {
     }
   }
 
-  /** Stops deleting and aborts a compaction. Both continue after the next start. */
+  /// Stops deleting and aborts a compaction. Both continue after the next start.
   Future<?> stop() {
     stopped = true;
     vertx.cancelTimer(timer);

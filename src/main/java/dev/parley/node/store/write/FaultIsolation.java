@@ -11,28 +11,25 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Confines an exception in one record's rules to that record. A failure of the storage, which is a
- * {@link RocksDBException} or a {@link StoreException}, propagates. Confined to the writer's
- * thread.
- */
+/// Confines an exception in one record's rules to that record. A failure of the storage, which is a
+/// [RocksDBException] or a [StoreException], propagates. Confined to the writer's thread.
 final class FaultIsolation {
 
   private static final Logger LOG = LoggerFactory.getLogger(FaultIsolation.class);
 
   private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** The rules of one record. */
+  /// The rules of one record.
   interface Rules {
     Outcome apply() throws RocksDBException;
   }
 
-  /** Runs the rules of a record, either in the shared batch or {@linkplain #alone alone}. */
+  /// Runs the rules of a record, either in the shared batch or [alone][#alone].
   interface Runner {
     Outcome run(SignedRecord record, Rules rules) throws RocksDBException;
   }
 
-  /** Applies the records of a commit through a runner, and appends their outcomes in order. */
+  /// Applies the records of a commit through a runner, and appends their outcomes in order.
   interface Commit {
     void apply(Runner runner, List<Outcome> outcomes) throws RocksDBException;
   }
@@ -44,7 +41,7 @@ final class FaultIsolation {
     this.writes = writes;
   }
 
-  /** Applies the records in one batch, or after an exception again one by one. */
+  /// Applies the records in one batch, or after an exception again one by one.
   List<Outcome> together(Commit commit) throws RocksDBException {
     List<Outcome> first = new ArrayList<>();
     try {
@@ -74,7 +71,7 @@ final class FaultIsolation {
     return outcomes;
   }
 
-  /** Applies a record in a batch of its own, and rejects it if its rules throw. */
+  /// Applies a record in a batch of its own, and rejects it if its rules throw.
   Outcome alone(SignedRecord record, Rules rules) throws RocksDBException {
     writes.flush();
     try {
@@ -88,7 +85,7 @@ final class FaultIsolation {
     }
   }
 
-  /** Logs at most once a minute, since sync offers a rejected record again and again. */
+  /// Logs at most once a minute, since sync offers a rejected record again and again.
   private void log(String subject, RuntimeException bug) {
     long now = System.nanoTime();
     if (now - loggedAt >= LOG_INTERVAL_NANOS) {

@@ -21,9 +21,7 @@ import dev.parley.protocol.records.FileRecord;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/**
- * Applies the records of files. Of two copies the one with the lowest (hlc, origin, sig) is kept.
- */
+/// Applies the records of files. Of two copies the one with the lowest (hlc, origin, sig) is kept.
 final class FileWrites {
   private final Database database;
   private final Batch batch;

@@ -19,10 +19,8 @@ import dev.parley.protocol.sync.Fingerprint;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/**
- * Applies identities: of a user's identities the one with the highest (ts, digest) wins, then the
- * lowest (hlc, origin, sig). One with a timestamp in the future can be replaced by any other.
- */
+/// Applies identities: of a user's identities the one with the highest (ts, digest) wins, then the
+/// lowest (hlc, origin, sig). One with a timestamp in the future can be replaced by any other.
 final class IdentityWrites {
 
   private final Database database;

@@ -34,19 +34,17 @@ import dev.parley.protocol.sync.Fingerprint;
 import java.util.List;
 import org.rocksdb.RocksDBException;
 
-/**
- * Deduplicates, authorizes and stores messages, on the writer's thread.
- *
- * <p>A client's message gets its HLC timestamp here, and is rejected unless its author may send to
- * the chat. A peer's message is stored without that check, because the op that authorizes it may
- * arrive later; {@link Visibility} filters it on read.
- *
- * <p>Of two copies, the one with the lowest (hlc, origin, sig) wins. A message that erases another
- * acts as a tombstone: its target is deleted, or rejected if it arrives later.
- */
+/// Deduplicates, authorizes and stores messages, on the writer's thread.
+///
+/// A client's message gets its HLC timestamp here, and is rejected unless its author may send to
+/// the chat. A peer's message is stored without that check, because the op that authorizes it may
+/// arrive later; [Visibility] filters it on read.
+///
+/// Of two copies, the one with the lowest (hlc, origin, sig) wins. A message that erases another
+/// acts as a tombstone: its target is deleted, or rejected if it arrives later.
 final class MessageWrites {
 
-  /** Adds a row to the arrival log. */
+  /// Adds a row to the arrival log.
   private interface Log {
     void add(Message message, long tag, long other) throws RocksDBException;
   }
@@ -81,7 +79,7 @@ final class MessageWrites {
     return authorize(stamped).outcome(message.key(), () -> add(stamped, true));
   }
 
-  /** Whether members see the message already; otherwise a later op may make it visible. */
+  /// Whether members see the message already; otherwise a later op may make it visible.
   private boolean isVisible(Message message) throws RocksDBException {
     if (message.kind() == ChatKind.DM) {
       return true;
@@ -101,7 +99,7 @@ final class MessageWrites {
     return stored;
   }
 
-  /** Deletes a message if it is stored, and if {@code by} may erase it. */
+  /// Deletes a message if it is stored, and if `by` may erase it.
   private void erase(Hash id, Message by) throws RocksDBException {
     batch.flushIfTouched(id);
     IndexedMessage held = IndexedMessage.find(database, id);
@@ -132,7 +130,7 @@ final class MessageWrites {
     }
   }
 
-  /** Checks permissions. Dialogs need no check: their id is derived from both users. */
+  /// Checks permissions. Dialogs need no check: their id is derived from both users.
   private Verdict authorize(Message message) throws RocksDBException {
     if (message.kind() == ChatKind.DM) {
       return accepted();

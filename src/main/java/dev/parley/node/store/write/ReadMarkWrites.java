@@ -31,10 +31,8 @@ import org.rocksdb.RocksIterator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Applies read marks: the highest position that isn't in the future wins, then the lowest (hlc,
- * origin, sig).
- */
+/// Applies read marks: the highest position that isn't in the future wins, then the lowest (hlc,
+/// origin, sig).
 final class ReadMarkWrites {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReadMarkWrites.class);
@@ -90,10 +88,8 @@ final class ReadMarkWrites {
     batch.arrived(mark, Tag.user(mark.author()), told == null ? Tag.NONE : Tag.user(told));
   }
 
-  /**
-   * Returns the author of a group's last message up to a read position. Only that member gets the
-   * read receipt, since notifying all would cause a quadratic number of events.
-   */
+  /// Returns the author of a group's last message up to a read position. Only that member gets the
+  /// read receipt, since notifying all would cause a quadratic number of events.
   private @Nullable Address authorAt(Hash chat, long position) {
     byte[] keyPrefix = MessageKeys.group(chat);
     try (RocksIterator rows = database.within(Column.MESSAGES)) {
@@ -109,10 +105,7 @@ final class ReadMarkWrites {
     batch.unindex(Domain.READS, held.key(), IndexEntry.of(seen));
   }
 
-  /**
-   * Removes positions later than their own record or {@code latestMs}, of records from {@code
-   * fromMs} on.
-   */
+  /// Removes positions later than their own record or `latestMs`, of records from `fromMs` on.
   void removeImpossible(long fromMs, long latestMs) throws RocksDBException {
     int removed = 0;
     try (RocksIterator rows = database.scanOnce(Column.TIMELINE)) {
@@ -141,7 +134,7 @@ final class ReadMarkWrites {
         : PREFERENCE.compare(mark, held) > 0;
   }
 
-  /** Whether the user may read the chat. Unknown ids are dialogs, which need no permission. */
+  /// Whether the user may read the chat. Unknown ids are dialogs, which need no permission.
   private boolean mayRead(ReadMark mark) throws RocksDBException {
     batch.flushIfTouched(mark.chat());
     return groups.group(mark.chat()) == null

@@ -28,10 +28,8 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Writes records that were read from damaged files. They are applied like records from peers, which
- * resolves conflicts and creates all indexes. For one thread, while nobody else writes.
- */
+/// Writes records that were read from damaged files. They are applied like records from peers,
+/// which resolves conflicts and creates all indexes. For one thread, while nobody else writes.
 public final class RecordSalvage implements Salvage {
 
   private static final Logger LOG = LoggerFactory.getLogger(RecordSalvage.class);
@@ -43,7 +41,7 @@ public final class RecordSalvage implements Salvage {
 
   private static final int AT_ONCE = 1_000;
 
-  /** A clock later than any timestamp, so that no stored record is rejected as too new. */
+  /// A clock later than any timestamp, so that no stored record is rejected as too new.
   private static final Instant LATEST = Instant.ofEpochMilli(1L << 47);
 
   private final RecordCounts counts;
@@ -51,7 +49,7 @@ public final class RecordSalvage implements Salvage {
   private int waiting;
   private boolean isRepair;
 
-  /** Creates a salvage that fills a new database. */
+  /// Creates a salvage that fills a new database.
   public RecordSalvage(Database database) {
     this(database, SyncIndex.open(database), new RecentMessagesCache());
     isRepair = true;
@@ -77,10 +75,8 @@ public final class RecordSalvage implements Salvage {
     return TABLES.containsKey(family);
   }
 
-  /**
-   * Salvages a change from the log. Deletions are ignored, since expiry and purges are reapplied
-   * afterwards.
-   */
+  /// Salvages a change from the log. Deletions are ignored, since expiry and purges are reapplied
+  /// afterwards.
   @Override
   public void change(Family family, byte[] key, byte @Nullable [] value) {
     if (value != null) {
@@ -128,7 +124,7 @@ public final class RecordSalvage implements Salvage {
     }
   }
 
-  /** Reapplies the purges, since old SST files may still hold purged records. */
+  /// Reapplies the purges, since old SST files may still hold purged records.
   private void deletePurged() throws RocksDBException, IOException {
     writes.groups().replayAll();
     Purger purger = writes.startPurges(null);

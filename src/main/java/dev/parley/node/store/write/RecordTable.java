@@ -24,10 +24,8 @@ import dev.parley.protocol.records.SignedRecord;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/**
- * How the store keeps one kind of record. Writing, reading for peers, verifying and repairing all
- * go through this table, so they work for every kind that has one.
- */
+/// How the store keeps one kind of record. Writing, reading for peers, verifying and repairing all
+/// go through this table, so they work for every kind that has one.
 public sealed interface RecordTable {
 
   static RecordTable of(Domain domain) {
@@ -42,34 +40,34 @@ public sealed interface RecordTable {
 
   Domain domain();
 
-  /** The column of the records. Their index by key is in {@link Column#seen}. */
+  /// The column of the records. Their index by key is in [Column#seen].
   Column column();
 
-  /** The key of the row to which an index entry leads. */
+  /// The key of the row to which an index entry leads.
   byte[] rowKey(Hash key, IndexEntry entry);
 
-  /** The canonical encoding of the record in a row. */
+  /// The canonical encoding of the record in a row.
   default byte[] encoded(byte[] rowKey, byte[] value) {
     return value;
   }
 
-  /** The record in a row, with its key computed anew; null if the row has derived data. */
+  /// The record in a row, with its key computed anew; null if the row has derived data.
   default @Nullable SignedRecord decode(byte[] rowKey, byte[] value) {
     return RecordCodec.decode(domain(), value);
   }
 
   Writer writer(WriteContext context);
 
-  /** Adds a record to the batch, unless it is known or refused. */
+  /// Adds a record to the batch, unless it is known or refused.
   interface Writer {
     Outcome apply(SignedRecord record, Source source) throws RocksDBException;
   }
 
-  /** The state shared by the writers of all kinds. */
+  /// The state shared by the writers of all kinds.
   record WriteContext(
       Database database, Batch batch, HybridClock clock, InboxRows inbox, MemberWrites groups) {}
 
-  /** The table of messages, which are stored in a more compact form than their wire encoding. */
+  /// The table of messages, which are stored in a more compact form than their wire encoding.
   record Messages(Domain domain, Column column) implements RecordTable {
 
     @Override
@@ -95,7 +93,7 @@ public sealed interface RecordTable {
     }
   }
 
-  /** The table of membership ops, which share their column family with the derived group state. */
+  /// The table of membership ops, which share their column family with the derived group state.
   record Members(Domain domain, Column column) implements RecordTable {
 
     @Override
@@ -114,7 +112,7 @@ public sealed interface RecordTable {
     }
   }
 
-  /** The table of identities, with one row per user. */
+  /// The table of identities, with one row per user.
   record Identities(Domain domain, Column column) implements RecordTable {
 
     @Override
@@ -129,7 +127,7 @@ public sealed interface RecordTable {
     }
   }
 
-  /** The table of file records, in which a file's rows are adjacent. */
+  /// The table of file records, in which a file's rows are adjacent.
   record Files(Domain domain, Column column) implements RecordTable {
     @Override
     public byte[] rowKey(Hash key, IndexEntry entry) {
@@ -143,7 +141,7 @@ public sealed interface RecordTable {
     }
   }
 
-  /** The table of read marks, with one row per user and chat. */
+  /// The table of read marks, with one row per user and chat.
   record ReadMarks(Domain domain, Column column) implements RecordTable {
 
     @Override

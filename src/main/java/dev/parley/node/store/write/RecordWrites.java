@@ -47,17 +47,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/**
- * Validates records and adds them to the write batch. Each record is stored, recognized as a
- * duplicate, or rejected.
- *
- * <p>This class applies the rules common to all domains (clock drift, quotas, purges and
- * retention), and delegates the rest to the domain's {@link RecordTable.Writer}. Confined to the
- * writer's thread.
- */
+/// Validates records and adds them to the write batch. Each record is stored, recognized as a
+/// duplicate, or rejected.
+///
+/// This class applies the rules common to all domains (clock drift, quotas, purges and retention),
+/// and delegates the rest to the domain's [RecordTable.Writer]. Confined to the writer's thread.
 public final class RecordWrites implements AutoCloseable {
 
-  /** A safety margin for the time between checking a record and assigning its HLC timestamp. */
+  /// A safety margin for the time between checking a record and assigning its HLC timestamp.
   private static final long UNTIL_STAMPED_MS = 1_000;
 
   private final Database database;
@@ -98,7 +95,7 @@ public final class RecordWrites implements AutoCloseable {
     }
   }
 
-  /** Applies a record, which becomes visible with {@link #write}. */
+  /// Applies a record, which becomes visible with [#write].
   public Outcome apply(SignedRecord record, Source source) throws RocksDBException {
     if (source == Source.SKIPPED) {
       return defer(record.key());
@@ -132,9 +129,7 @@ public final class RecordWrites implements AutoCloseable {
     return outcome;
   }
 
-  /**
-   * Defers the stored copy of a message, which may have been replaced or deleted since the read.
-   */
+  /// Defers the stored copy of a message, which may have been replaced or deleted since the read.
   private Outcome defer(Hash id) throws RocksDBException {
     batch.flushIfTouched(id);
     IndexedMessage held = IndexedMessage.find(database, id);
@@ -149,11 +144,9 @@ public final class RecordWrites implements AutoCloseable {
     return requireNonNull(writers.get(record.domain())).apply(record, source);
   }
 
-  /**
-   * Applies a client's record within its author's quotas. Every reader can replay a record, so the
-   * author pays only for one that is newly stored, and for a new op that is rejected, whose check
-   * can be expensive.
-   */
+  /// Applies a client's record within its author's quotas. Every reader can replay a record, so the
+  /// author pays only for one that is newly stored, and for a new op that is rejected, whose check
+  /// can be expensive.
   private Outcome applyAndCharge(SignedRecord record, Source source) throws RocksDBException {
     Charge charge = new Charge(clock.nowMs());
     boolean isDue = false;
@@ -181,7 +174,7 @@ public final class RecordWrites implements AutoCloseable {
     }
   }
 
-  /** Whether the record, or a newer version of it, is stored. */
+  /// Whether the record, or a newer version of it, is stored.
   private boolean isStored(SignedRecord record) throws RocksDBException {
     batch.flushIfTouched(record.key());
     byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
@@ -194,11 +187,9 @@ public final class RecordWrites implements AutoCloseable {
     return requireNonNull(table.decode(key, row)).isAtLeastAsNewAs(record);
   }
 
-  /**
-   * Applies the records that a user re-uploads, and returns their outcomes.
-   *
-   * @param fits whether the disk has room for a record
-   */
+  /// Applies the records that a user re-uploads, and returns their outcomes.
+  ///
+  /// @param fits whether the disk has room for a record
   List<Outcome> reupload(
       @Nullable Address caller,
       List<SignedRecord> records,
@@ -209,10 +200,8 @@ public final class RecordWrites implements AutoCloseable {
         .apply(records, isolation);
   }
 
-  /**
-   * Applies the rules for a re-uploaded record that hold whoever sends it. It keeps its HLC
-   * timestamp.
-   */
+  /// Applies the rules for a re-uploaded record that hold whoever sends it. It keeps its HLC
+  /// timestamp.
   Verdict checkReupload(SignedRecord record) throws RocksDBException {
     if (isPurged(record)) {
       return rejected(Refusal.PURGED);
@@ -235,7 +224,7 @@ public final class RecordWrites implements AutoCloseable {
     };
   }
 
-  /** Whether a record's HLC timestamp is further ahead than clocks may drift. */
+  /// Whether a record's HLC timestamp is further ahead than clocks may drift.
   boolean isAhead(SignedRecord record) {
     return clock.isAhead(record.hlc());
   }
@@ -248,7 +237,7 @@ public final class RecordWrites implements AutoCloseable {
         database.options().network() != null);
   }
 
-  /** Whether this node has the ops that a stored record needs to be shown or applied. */
+  /// Whether this node has the ops that a stored record needs to be shown or applied.
   private boolean hasEffect(SignedRecord record) throws RocksDBException {
     return switch (record.domain()) {
       case MESSAGES -> {
@@ -281,11 +270,9 @@ public final class RecordWrites implements AutoCloseable {
     return purged.covers(record);
   }
 
-  /**
-   * Starts applying purges. The caller runs the steps that delete the purged records.
-   *
-   * @param undo null to keep no copies
-   */
+  /// Starts applying purges. The caller runs the steps that delete the purged records.
+  ///
+  /// @param undo null to keep no copies
   public Purger startPurges(Purger.@Nullable Undo undo) {
     Purger.Writer restore = record -> apply(record, Source.REPLICA);
     Purger purger =
@@ -302,16 +289,14 @@ public final class RecordWrites implements AutoCloseable {
     return purger;
   }
 
-  /**
-   * Whether the timestamp would be too far from the signed time, for example after the disk was
-   * slow, the machine was suspended, or the clock was set.
-   */
+  /// Whether the timestamp would be too far from the signed time, for example after the disk was
+  /// slow, the machine was suspended, or the clock was set.
   private boolean isLate(SignedRecord record) {
     long distance = Math.abs(clock.nextMs() - record.signed().originTs());
     return distance > Limits.MAX_HLC_DISTANCE_MS - UNTIL_STAMPED_MS;
   }
 
-  /** Removes read positions in the future, which would mark new messages as read. */
+  /// Removes read positions in the future, which would mark new messages as read.
   public void removeImpossible(ExpiryClock time) throws RocksDBException {
     // If the database has a stored time, only records after it can be affected.
     long latest = time.latestAtStartMs();
@@ -319,29 +304,29 @@ public final class RecordWrites implements AutoCloseable {
     write();
   }
 
-  /** Writes the applied records and returns those that changed the store. */
+  /// Writes the applied records and returns those that changed the store.
   public List<SignedRecord> write() throws RocksDBException {
     batch.write();
     roster.publish();
     return batch.takeCommitted();
   }
 
-  /** Sets the listener for changed files, which runs on the writer's thread after each write. */
+  /// Sets the listener for changed files, which runs on the writer's thread after each write.
   public void onFilesChanged(Consumer<FilesChanged> listener) {
     batch.onFilesChanged(listener);
   }
 
-  /** Sets whether the files and large messages of clients are rejected. */
+  /// Sets whether the files and large messages of clients are rejected.
   void setDiskLow(boolean isLow) {
     limits.setDiskLow(isLow);
   }
 
-  /** The writer of groups, which replays need. */
+  /// The writer of groups, which replays need.
   public MemberWrites groups() {
     return members;
   }
 
-  /** Deletes at most {@code limit} expired records; returns how many. */
+  /// Deletes at most `limit` expired records; returns how many.
   public int expire(int limit) throws RocksDBException {
     Retention.Expired expired = retention.expire(batch, inbox, limit);
     batch.write();
@@ -350,7 +335,7 @@ public final class RecordWrites implements AutoCloseable {
     return expired.count();
   }
 
-  /** The time until records can next expire. */
+  /// The time until records can next expire.
   long msToNextExpiry() {
     return retention.msToNextHour();
   }
@@ -359,22 +344,20 @@ public final class RecordWrites implements AutoCloseable {
     return clock.nowMs();
   }
 
-  /** Writes the applied records, which the next {@link #write} returns. */
+  /// Writes the applied records, which the next [#write] returns.
   void flush() throws RocksDBException {
     batch.write();
   }
 
-  /**
-   * Undoes all that was applied since the last flush, after a record's rules have thrown. Unlike
-   * {@link #reset}, it relies on a working database, and restarts neither replays nor the expiry.
-   */
+  /// Undoes all that was applied since the last flush, after a record's rules have thrown. Unlike
+  /// [#reset], it relies on a working database, and restarts neither replays nor the expiry.
   void rollBack() {
     batch.rollBack();
     inbox.forget();
     members.loadPendingReplays();
   }
 
-  /** Discards a failed batch. Returns the records that were written before the failure. */
+  /// Discards a failed batch. Returns the records that were written before the failure.
   public List<SignedRecord> reset() {
     batch.clear();
     inbox.forget();

@@ -36,14 +36,12 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.rocksdb.RocksDBException;
 
-/**
- * Applies the ops and messages that a device re-uploads in one request. Each is checked like a
- * client's record, and then stored like a peer's. A message must be the caller's own, or an
- * erasure.
- */
+/// Applies the ops and messages that a device re-uploads in one request. Each is checked like a
+/// client's record, and then stored like a peer's. A message must be the caller's own, or an
+/// erasure.
 final class ReuploadWriter {
 
-  /** The maximum age, by signed time, of a re-uploaded message. */
+  /// The maximum age, by signed time, of a re-uploaded message.
   static final long MAX_AGE_MS = 30 * Hlc.DAY_MS;
 
   private final RecordWrites writes;
@@ -98,10 +96,8 @@ final class ReuploadWriter {
             () -> record instanceof MemberOp op ? apply(op) : apply((Message) record));
   }
 
-  /**
-   * Replaces a stored op's outcome with a refusal while its group awaits a replay, since the op has
-   * no effect yet.
-   */
+  /// Replaces a stored op's outcome with a refusal while its group awaits a replay, since the op
+  /// has no effect yet.
   private Outcome ifInEffect(SignedRecord record, Outcome outcome) {
     return record instanceof MemberOp op
             && members.checkRowsCurrent(op.chat()).isRejectedAs(Refusal.GROUP_BUSY)
@@ -123,22 +119,20 @@ final class ReuploadWriter {
         : groups.authorize(message.chat(), message.kind(), caller, permissionFor(message));
   }
 
-  /** An admin re-uploads the erasures of her group's members, who may have left since. */
+  /// An admin re-uploads the erasures of her group's members, who may have left since.
   private Verdict checkOthers(Message erasure) {
     return rejectIf(!permissions.isCallerAdmin(erasure.chat()), Refusal.NOT_ADMIN)
         .and(() -> rejectIf(!Visibility.isVisible(database, erasure), Refusal.NOT_MEMBER));
   }
 
-  /**
-   * Returns the permission that a re-uploaded message requires. One that would appear as a channel
-   * admin's post needs a current admin.
-   */
+  /// Returns the permission that a re-uploaded message requires. One that would appear as a channel
+  /// admin's post needs a current admin.
   private BiPredicate<Group, Role> permissionFor(Message message) {
     boolean isErasure = !message.directive().erases().isEmpty();
     return isErasure || Visibility.isResponse(database, message) ? Group::maySend : Group::mayWrite;
   }
 
-  /** Stores an op together with the held ops that it vouches for, or none of them. */
+  /// Stores an op together with the held ops that it vouches for, or none of them.
   private Outcome apply(MemberOp op) throws RocksDBException {
     List<MemberOp> ancestors = new ArrayList<>();
     Verdict verdict = members.checkRowsCurrent(op.chat()).and(() -> authorize(op, ancestors));
@@ -155,9 +149,7 @@ final class ReuploadWriter {
     return store(op);
   }
 
-  /**
-   * @param ancestors receives the buffered ops that must be stored before the op
-   */
+  /// @param ancestors receives the buffered ops that must be stored before the op
   private Verdict authorize(MemberOp op, List<MemberOp> ancestors) throws RocksDBException {
     if (op.type() == OpType.CREATE) {
       return permissions.checkCreate(op).and(() -> limits.check(op, caller));
@@ -199,11 +191,9 @@ final class ReuploadWriter {
     return permissions.checkLimitedOps(op.chat(), ancestors);
   }
 
-  /**
-   * Whether a group's admin leaves or steps down with a date in the future, until which his deletes
-   * would count, or anybody leaves the network so, which would postpone a retirement. Another admin
-   * may re-upload that op, since her own ops can descend from it.
-   */
+  /// Whether a group's admin leaves or steps down with a date in the future, until which his
+  /// deletes would count, or anybody leaves the network so, which would postpone a retirement.
+  /// Another admin may re-upload that op, since her own ops can descend from it.
   private boolean isPostdatedResignation(MemberOp op) {
     boolean isVouchedFor = !caller.equals(op.author()) && permissions.isCallerAdmin(op.chat());
     return GroupOp.of(op).isGivingUp()
@@ -212,7 +202,7 @@ final class ReuploadWriter {
         && !isVouchedFor;
   }
 
-  /** Stores an op and flushes the batch, since later records may depend on it. */
+  /// Stores an op and flushes the batch, since later records may depend on it.
   private Outcome store(MemberOp op) throws RocksDBException {
     long scanned = members.scannedRows();
     Outcome outcome = writes.apply(op, Source.REPLICA);

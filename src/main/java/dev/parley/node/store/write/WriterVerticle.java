@@ -38,23 +38,20 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The single writer of the database. Records from clients, gossip and sync all reach it over the
- * event bus, with their signatures already verified.
- *
- * <p>It runs on one worker thread and uses group commit: all queued submissions share a write batch
- * and, if required, one fsync. After the write it publishes the committed records, wakes the event
- * feed, and passes the records of this node's clients to gossip.
- */
+/// The single writer of the database. Records from clients, gossip and sync all reach it over the
+/// event bus, with their signatures already verified.
+///
+/// It runs on one worker thread and uses group commit: all queued submissions share a write batch
+/// and, if required, one fsync. After the write it publishes the committed records, wakes the event
+/// feed, and passes the records of this node's clients to gossip.
 public final class WriterVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(WriterVerticle.class);
 
   private static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true);
 
-  /**
-   * The byte limit of the write queue, which the largest records could otherwise grow to gigabytes.
-   */
+  /// The byte limit of the write queue, which the largest records could otherwise grow to
+  /// gigabytes.
   private static final long MAX_QUEUED_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
   private final StoreOptions options;
@@ -68,7 +65,7 @@ public final class WriterVerticle extends VerticleBase {
   private final DiskReserve reserve;
   private final FaultIsolation isolation;
 
-  /** The keys of the records in the open batch that clients of this node have written. */
+  /// The keys of the records in the open batch that clients of this node have written.
   private final Set<Hash> stamped = new HashSet<>();
 
   private MessageConsumer<Submission> consumer;
@@ -149,7 +146,7 @@ public final class WriterVerticle extends VerticleBase {
         .compose(_ -> Workers.afterQueuedTasks(context));
   }
 
-  /** Starts the next expiry now, instead of at its time. The future completes at its end. */
+  /// Starts the next expiry now, instead of at its time. The future completes at its end.
   public Future<Void> expireNow() {
     return Future.future(ended -> context.runOnContext(_ -> expiry.runNow().onComplete(ended)));
   }
@@ -267,10 +264,8 @@ public final class WriterVerticle extends VerticleBase {
     }
   }
 
-  /**
-   * Replies to a submission. Sync is told of a full disk even if some ops were stored in the
-   * reserve.
-   */
+  /// Replies to a submission. Sync is told of a full disk even if some ops were stored in the
+  /// reserve.
   private void reply(Message<Submission> request, Outcomes outcomes) {
     if (disk.isFull()
         && request.body().source() == Submission.Source.REPLICA

@@ -1,7 +1,5 @@
-/**
- * The write path: the single DB-writer verticle, which deduplicates, authorizes and commits
- * records.
- */
+/// The write path: the single DB-writer verticle, which deduplicates, authorizes and commits
+/// records.
 @NullMarked
 package dev.parley.node.store.write;
 

@@ -3,19 +3,18 @@ package dev.parley.node.sync.sketch;
 import dev.parley.base.MalformedException;
 import java.util.Arrays;
 
-/**
- * Decodes the difference between an own set and another one, of which only coded symbols are known.
- *
- * <p>The own symbols are subtracted, so that only the difference remains in them. A symbol with one
- * element reveals it; the element is removed from all other symbols, which leaves further symbols
- * with one element. When symbol 0 is empty, the whole difference is known.
- */
+/// Decodes the difference between an own set and another one, of which only coded symbols are
+/// known.
+///
+/// The own symbols are subtracted, so that only the difference remains in them. A symbol with one
+/// element reveals it; the element is removed from all other symbols, which leaves further symbols
+/// with one element. When symbol 0 is empty, the whole difference is known.
 public final class PeelingDecoder {
 
   private final Sketch own;
   private Symbols left = new Symbols(0);
 
-  /** A stack of symbols that contained one element when they were last changed. */
+  /// A stack of symbols that contained one element when they were last changed.
   private int[] pure = new int[64];
 
   private int pureCount;
@@ -28,16 +27,14 @@ public final class PeelingDecoder {
     this.own = own;
   }
 
-  /** How many symbols were added: the next ones must begin with this number. */
+  /// How many symbols were added: the next ones must begin with this number.
   public int received() {
     return left.size();
   }
 
-  /**
-   * Adds the next symbols of the other set.
-   *
-   * @throws MalformedException if they cannot be the symbols of any set
-   */
+  /// Adds the next symbols of the other set.
+  ///
+  /// @throws MalformedException if they cannot be the symbols of any set
   public void add(Symbols theirs) {
     int from = left.size();
     subtractOwn(theirs);
@@ -89,7 +86,7 @@ public final class PeelingDecoder {
     }
   }
 
-  /** Removes an element from the symbols that contain it, beginning with number {@code from}. */
+  /// Removes an element from the symbols that contain it, beginning with number `from`.
   private void remove(long element, int sign, int from) {
     int check = Symbols.check(element);
     SymbolIndices indices = new SymbolIndices(element);
@@ -118,22 +115,22 @@ public final class PeelingDecoder {
     return grown;
   }
 
-  /** Whether the whole difference is known. */
+  /// Whether the whole difference is known.
   public boolean isDone() {
     return left.size() > 0 && left.isZero(0);
   }
 
-  /** Estimates how many more symbols are needed to decode the difference. */
+  /// Estimates how many more symbols are needed to decode the difference.
   public int next() {
     return SketchSize.next(left, missingCount + surplusCount);
   }
 
-  /** The elements that only the other set has, as far as they are known. */
+  /// The elements that only the other set has, as far as they are known.
   public long[] missing() {
     return Arrays.copyOf(missing, missingCount);
   }
 
-  /** The elements that only the own set has, as far as they are known. */
+  /// The elements that only the own set has, as far as they are known.
   public long[] surplus() {
     return Arrays.copyOf(surplus, surplusCount);
   }

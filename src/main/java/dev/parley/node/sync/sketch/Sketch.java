@@ -1,11 +1,11 @@
 package dev.parley.node.sync.sketch;
 
-/** A set of 64-bit elements as an endless sequence of coded symbols, computed in parts. */
+/// A set of 64-bit elements as an endless sequence of coded symbols, computed in parts.
 public final class Sketch {
 
   private final long[] elements;
 
-  /** Takes ownership of the array, which must not change afterwards. */
+  /// Takes ownership of the array, which must not change afterwards.
   public Sketch(long[] elements) {
     this.elements = elements;
   }
@@ -14,7 +14,7 @@ public final class Sketch {
     return elements.length;
   }
 
-  /** Computes {@code count} symbols, beginning with number {@code from}. */
+  /// Computes `count` symbols, beginning with number `from`.
   public Symbols symbols(int from, int count) {
     Symbols symbols = new Symbols(count);
     long end = (long) from + count;

@@ -1,14 +1,12 @@
 package dev.parley.node.sync.sketch;
 
-/**
- * Iterates over the numbers of the symbols that contain an element. Symbol {@code i} contains it
- * with probability {@code 1 / (1 + i / 2)} (Yang, Gilad and Alizadeh, SIGCOMM 2024). All nodes must
- * compute the same numbers, so only integers and operations are used whose results IEEE 754 defines
- * exactly.
- */
+/// Iterates over the numbers of the symbols that contain an element. Symbol `i` contains it with
+/// probability `1 / (1 + i / 2)` (Yang, Gilad and Alizadeh, SIGCOMM 2024). All nodes must compute
+/// the same numbers, so only integers and operations are used whose results IEEE 754 defines
+/// exactly.
 final class SymbolIndices {
 
-  /** Multiplier of a 64-bit generator (Steele and Vigna, 2021). */
+  /// Multiplier of a 64-bit generator (Steele and Vigna, 2021).
   private static final long MULTIPLIER = 0xda942042e4dd58b5L;
 
   private long state;
@@ -18,7 +16,7 @@ final class SymbolIndices {
     start(element);
   }
 
-  /** Starts again at symbol 0, for another element. */
+  /// Starts again at symbol 0, for another element.
   void start(long element) {
     // Elements are keyed hashes, which are a good seed; only 0 would stay 0.
     state = element == 0 ? MULTIPLIER : element;

@@ -4,21 +4,19 @@ import dev.parley.base.MalformedException;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
-/**
- * Consecutive coded symbols. Each has the XOR of the elements that it contains, the XOR of their
- * checksums, and their count.
- */
+/// Consecutive coded symbols. Each has the XOR of the elements that it contains, the XOR of their
+/// checksums, and their count.
 public final class Symbols {
 
-  /** The maximum number of symbols per message: about a megabyte. */
+  /// The maximum number of symbols per message: about a megabyte.
   public static final int MAX = 65_536;
 
   private static final int FIXED_BYTES = 12;
 
-  /** The maximum size of a symbol's count, a 32-bit varint. */
+  /// The maximum size of a symbol's count, a 32-bit varint.
   private static final int MAX_COUNT_BYTES = 5;
 
-  /** The longest encoding of one symbol. */
+  /// The longest encoding of one symbol.
   public static final int MAX_BYTES = FIXED_BYTES + MAX_COUNT_BYTES;
 
   final long[] sums;
@@ -35,11 +33,9 @@ public final class Symbols {
     return sums.length;
   }
 
-  /**
-   * Adds an element to a symbol or removes it.
-   *
-   * @param sign 1 to add, -1 to remove
-   */
+  /// Adds an element to a symbol or removes it.
+  ///
+  /// @param sign 1 to add, -1 to remove
   public void add(int index, long element, int check, int sign) {
     sums[index] ^= element;
     checks[index] ^= check;
@@ -50,19 +46,19 @@ public final class Symbols {
     return sums[index] == 0 && checks[index] == 0 && counts[index] == 0;
   }
 
-  /** Whether a symbol contains exactly one element, of either side. */
+  /// Whether a symbol contains exactly one element, of either side.
   boolean isPure(int index) {
     return Math.abs(counts[index]) == 1 && checks[index] == check(sums[index]);
   }
 
-  /** Returns a non-linear checksum, which distinguishes one element from the XOR of several. */
+  /// Returns a non-linear checksum, which distinguishes one element from the XOR of several.
   static int check(long element) {
     long mixed = element * 0x9e3779b97f4a7c15L;
     mixed = (mixed ^ mixed >>> 32) * 0xd6e8feb86659fd93L;
     return (int) (mixed >>> 32);
   }
 
-  /** {@code sum[8] check[4] varint(count)} of each symbol, big-endian. */
+  /// `sum[8] check[4] varint(count)` of each symbol, big-endian.
   public byte[] encode() {
     ByteArrayOutputStream out = new ByteArrayOutputStream(size() * (FIXED_BYTES + 1));
     ByteBuffer fixed = ByteBuffer.allocate(FIXED_BYTES);
@@ -78,7 +74,7 @@ public final class Symbols {
     return out.toByteArray();
   }
 
-  /** Decodes exactly {@code size} symbols. */
+  /// Decodes exactly `size` symbols.
   public static Symbols decode(byte[] encoded, int size) {
     if (encoded.length < (long) size * (FIXED_BYTES + 1)) {
       throw new MalformedException("symbols", "must be " + size);

@@ -6,10 +6,8 @@ import dev.parley.protocol.sync.RangeDigest;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Digests as nodes send them: 8 bytes, salted with the initiator's nonce. Nobody can prepare two
- * sets with the same short digest, because the nonce is new in each session.
- */
+/// Digests as nodes send them: 8 bytes, salted with the initiator's nonce. Nobody can prepare two
+/// sets with the same short digest, because the nonce is new in each session.
 public final class ShortDigests {
 
   public static final int LENGTH = 8;

@@ -8,27 +8,23 @@ import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.sync.Range;
 import java.util.List;
 
-/**
- * Encodes requests and responses in CBOR: a map of one entry, whose key is the name of the request.
- * Fields must be complete and in the order of the specification.
- */
+/// Encodes requests and responses in CBOR: a map of one entry, whose key is the name of the
+/// request. Fields must be complete and in the order of the specification.
 public final class SyncCodec {
 
   public static final int MAX_FRAME = 16 << 20;
 
-  /** The maximum number of short keys per request. */
+  /// The maximum number of short keys per request.
   public static final int MAX_KEYS = 65_536;
 
-  /** The maximum number of records per response or push: 4 MiB of the smallest records. */
+  /// The maximum number of records per response or push: 4 MiB of the smallest records.
   static final int MAX_RECORDS = 32_768;
 
-  /** The maximum number of ranges per request: the subranges of 16 ranges. */
+  /// The maximum number of ranges per request: the subranges of 16 ranges.
   public static final int MAX_RANGES = 256;
 
-  /**
-   * The highest record count accepted from a peer: above any real store's, and safe from overflow
-   * in sums.
-   */
+  /// The highest record count accepted from a peer: above any real store's, and safe from overflow
+  /// in sums.
   static final long MAX_COUNT = 1L << 48;
 
   private SyncCodec() {}
@@ -61,7 +57,7 @@ public final class SyncCodec {
     return out.toArray();
   }
 
-  /** Encodes the response to a request. */
+  /// Encodes the response to a request.
   public static byte[] encode(SyncRequest<?> request, SyncResponse answer) {
     CborOutput out = new CborOutput(expectedSize(answer)).map(1).key(name(request));
     switch (answer) {
@@ -92,7 +88,7 @@ public final class SyncCodec {
     return out.toArray();
   }
 
-  /** Estimates the encoded size, so that a large response's buffer is not repeatedly resized. */
+  /// Estimates the encoded size, so that a large response's buffer is not repeatedly resized.
   private static int expectedSize(SyncResponse answer) {
     return answer instanceof SyncResponse.Records found
         ? 64 + found.records().stream().mapToInt(record -> record.length + 5).sum()
@@ -104,7 +100,7 @@ public final class SyncCodec {
     return out.map(2).key("code").text(error.code()).key("message").text(error.message()).toArray();
   }
 
-  /** The name of a request, without reading its fields. */
+  /// The name of a request, without reading its fields.
   public static String requestName(byte[] encoded) {
     try (SyncFields in = new SyncFields(encoded)) {
       return in.name();
@@ -148,7 +144,7 @@ public final class SyncCodec {
     return request;
   }
 
-  /** Decodes the response to a request: of the type that belongs to it, or an error. */
+  /// Decodes the response to a request: of the type that belongs to it, or an error.
   public static SyncResponse decodeAnswer(SyncRequest<?> request, byte[] encoded) {
     try (SyncFields in = new SyncFields(encoded)) {
       return readAnswer(request, in);

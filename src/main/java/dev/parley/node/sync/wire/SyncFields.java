@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
-/** Reads the fields of one message in their order, each within its limits. */
+/// Reads the fields of one message in their order, each within its limits.
 final class SyncFields implements AutoCloseable {
 
   private static final int MAX_TEXT = 256;
@@ -75,7 +75,7 @@ final class SyncFields implements AutoCloseable {
     return Domain.of(number);
   }
 
-  /** Reads a list of ranges, which must be ascending and disjoint. */
+  /// Reads a list of ranges, which must be ascending and disjoint.
   List<Range> ranges() {
     field("ranges");
     List<Range> ranges = list(SyncCodec.MAX_RANGES, _ -> bounds());

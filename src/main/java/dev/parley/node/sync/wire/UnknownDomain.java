@@ -1,12 +1,10 @@
 package dev.parley.node.sync.wire;
 
-/**
- * A node does not support a domain, because it runs an older version. This is no protocol
- * violation.
- */
+/// A node does not support a domain, because it runs an older version. This is no protocol
+/// violation.
 public final class UnknownDomain extends RuntimeException {
 
-  /** The error code in the response to a request about such a domain. */
+  /// The error code in the response to a request about such a domain.
   public static final String CODE = "unknown_domain";
 
   private static final long serialVersionUID = 1;

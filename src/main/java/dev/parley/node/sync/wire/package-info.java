@@ -1,4 +1,4 @@
-/** The wire format of anti-entropy sync. */
+/// The wire format of anti-entropy sync.
 @NullMarked
 package dev.parley.node.sync.wire;
 

@@ -1,4 +1,4 @@
-/** Optional: the bot also runs on the class path. */
+/// Optional: the bot also runs on the class path.
 module org.example.bot {
   requires dev.parley;
   requires io.reactivex.rxjava3;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Attack: a server that wants its clients to fail, to fill their memory or to believe it. */
+/// Attack: a server that wants its clients to fail, to fill their memory or to believe it.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class HostileServerAttackTest {
@@ -152,7 +152,7 @@ class HostileServerAttackTest {
     await(client.close());
   }
 
-  /** Writes while the socket takes it; what is not taken within a second never will be. */
+  /// Writes while the socket takes it; what is not taken within a second never will be.
   private void writeUntilFull(
       ServerWebSocket socket, String message, AtomicInteger written, Promise<Void> full) {
     long timer = vertx.setTimer(1_000, _ -> full.tryComplete());

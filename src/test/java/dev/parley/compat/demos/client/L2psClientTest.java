@@ -78,7 +78,7 @@ class L2psClientTest {
     await(vertx.close());
   }
 
-  /** Answers as the original server does, or with the ids of the requests as ours does. */
+  /// Answers as the original server does, or with the ids of the requests as ours does.
   private static void answer(ServerWebSocket socket, JsonObject request, boolean echo) {
     JsonObject payload = request.getJsonObject("payload");
     JsonObject answer =

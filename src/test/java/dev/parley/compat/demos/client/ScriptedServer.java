@@ -16,7 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 
-/** A WebSocket server that does what a test says, over a real socket. */
+/// A WebSocket server that does what a test says, over a real socket.
 final class ScriptedServer implements AutoCloseable {
 
   private final HttpServer server;
@@ -47,13 +47,13 @@ final class ScriptedServer implements AutoCloseable {
     });
   }
 
-  /** What it does with each frame from now on. */
+  /// What it does with each frame from now on.
   ScriptedServer script(BiConsumer<ServerWebSocket, JsonObject> next) {
     script = next;
     return this;
   }
 
-  /** Registers whoever asks, and does the rest with everything else. */
+  /// Registers whoever asks, and does the rest with everything else.
   ScriptedServer registering(BiConsumer<ServerWebSocket, JsonObject> rest) {
     return script((socket, frame) -> {
       if (frame.getString("type").equals("register_challenge")) {
@@ -80,7 +80,7 @@ final class ScriptedServer implements AutoCloseable {
     return frame("error", new JsonObject().put("errorType", code).put("details", details));
   }
 
-  /** The next frame of this type; those before it are passed over. */
+  /// The next frame of this type; those before it are passed over.
   JsonObject next(String type) {
     JsonObject frame;
     do {

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A connection that closes must not lose messages, since the server may have deleted them. */
+/// A connection that closes must not lose messages, since the server may have deleted them.
 class ServerConnectionTest {
 
   private final Vertx vertx = Vertx.vertx();
@@ -39,7 +39,7 @@ class ServerConnectionTest {
     assertThat(await(connected.compose(this::askAndClose))).containsExactly(0, 1, 2);
   }
 
-  /** Returns the numbers of the messages that were stored when the close completed. */
+  /// Returns the numbers of the messages that were stored when the close completed.
   private Future<List<Integer>> askAndClose(WebSocket socket) {
     SlowOwner owner = new SlowOwner();
     ServerConnection connection =
@@ -48,7 +48,7 @@ class ServerConnectionTest {
     return connection.close().map(_ -> List.copyOf(owner.stored));
   }
 
-  /** Stores the first message when the socket closes, and each of the others after a delay. */
+  /// Stores the first message when the socket closes, and each of the others after a delay.
   private final class SlowOwner implements ServerConnection.Owner {
     private final List<Integer> stored = new ArrayList<>();
     private final Promise<Void> closed = Promise.promise();

@@ -80,7 +80,7 @@ class SignalingClientTest {
         vertx, new SignalingOptions(connection, id, proof, ALICE.kem(), known), told);
   }
 
-  /** Answers key questions for bob, and for nobody else; leaves messages unanswered. */
+  /// Answers key questions for bob, and for nobody else; leaves messages unanswered.
   private static void withBob(ServerWebSocket socket, JsonObject frame) {
     withKey(socket, frame, BOB);
   }
@@ -353,7 +353,7 @@ class SignalingClientTest {
     }
   }
 
-  /** More than the client reads ahead, and slower than servers wait for the end of a connection. */
+  /// More than the client reads ahead, and slower than servers wait for the end of a connection.
   @Test
   void messages_sent_before_the_close_arrive_at_a_slow_listener_too() {
     List<String> sent =

@@ -5,7 +5,7 @@ import io.vertx.core.Future;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Keeps what a client is told, in order. */
+/// Keeps what a client is told, in order.
 final class SignalingRecorder implements SignalingListener {
 
   private final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
@@ -51,7 +51,7 @@ final class SignalingRecorder implements SignalingListener {
     events.add(error);
   }
 
-  /** The next event of this kind; those before it are passed over. */
+  /// The next event of this kind; those before it are passed over.
   <T> T next(Class<T> kind) {
     Object event;
     do {

@@ -25,14 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.RocksDBException;
 
-/** Somebody who can write the node's files, and does not have its key, changes the log. */
+/// Somebody who can write the node's files, and does not have its key, changes the log.
 @Tag("slow")
 class AuditLogTamperingAttackTest {
 
-  /** Each was posted alone, and so is signed alone. */
+  /// Each was posted alone, and so is signed alone.
   private static final int ENTRIES = 9;
 
-  /** What the attacker signs with. */
+  /// What the attacker signs with.
   private static final Signer OTHER =
       new Signer(TestMail.SIGNER.key(), _ -> new byte[AuditEntry.HASH]);
 

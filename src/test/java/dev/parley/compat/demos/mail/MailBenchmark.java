@@ -28,10 +28,8 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
-/**
- * Posts letters of 1 KiB with the node's signature, each durability in turn, so many at once; then
- * opens the mail again and verifies its log. Argument: how many letters (default 200000).
- */
+/// Posts letters of 1 KiB with the node's signature, each durability in turn, so many at once; then
+/// opens the mail again and verifies its log. Argument: how many letters (default 200000).
 public final class MailBenchmark {
 
   private static final int CONTENT = 1_024;

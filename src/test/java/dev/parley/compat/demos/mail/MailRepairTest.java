@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The mail of the Demos servers after accidents. */
+/// The mail of the Demos servers after accidents.
 @ExtendWith(VertxExtension.class)
 @OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
 @ExpectedErrors({"is damaged", "messages are missing"})

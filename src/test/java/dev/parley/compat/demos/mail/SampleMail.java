@@ -4,7 +4,7 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The mail of Demos in a sample data directory: one letter that waits for its recipient. */
+/// The mail of Demos in a sample data directory: one letter that waits for its recipient.
 public final class SampleMail {
 
   public static final String LETTER = "see you at the river";

@@ -29,19 +29,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
-/** Mail in a Vert.x, with a clock that stands and a signature that anybody can check. */
+/// Mail in a Vert.x, with a clock that stands and a signature that anybody can check.
 final class TestMail implements AutoCloseable {
 
   static final String REALM = "l2ps:one";
 
-  /** Signs as nobody should: the signature is the hash of the message. */
+  /// Signs as nobody should: the signature is the hash of the message.
   static final Signer SIGNER = new Signer(Bytes.of(new byte[] {1}), TestMail::seal);
 
   final Vertx vertx;
   final Addresses addresses = Addresses.of(RecordFactory.node(0));
   final AtomicLong now = new AtomicLong(RecordFactory.NOW);
 
-  /** By how much the clock was set: so much less time has passed. */
+  /// By how much the clock was set: so much less time has passed.
   final AtomicLong jumped = new AtomicLong();
 
   final MailOptions options;
@@ -71,7 +71,7 @@ final class TestMail implements AutoCloseable {
     await(mail.deploy(vertx, addresses));
   }
 
-  /** The clock of a node that was off for long, and whose peers have the same time. */
+  /// The clock of a node that was off for long, and whose peers have the same time.
   ExpiryClock confirmedClock(Database database) {
     ExpiryClock clock =
         new ExpiryClock(
@@ -89,7 +89,7 @@ final class TestMail implements AutoCloseable {
     open();
   }
 
-  /** Asks on the client's context. */
+  /// Asks on the client's context.
   <T> Future<T> ask(Function<MailClient, Future<T>> question) {
     return Future.future(
         asked -> context.runOnContext(_ -> question.apply(client).onComplete(asked)));
@@ -103,7 +103,7 @@ final class TestMail implements AutoCloseable {
     return get(mail -> mail.post(letter, away, 200));
   }
 
-  /** Posts all in one turn. */
+  /// Posts all in one turn.
   List<PostResult> postAll(List<Letter> letters, boolean away, int quota) {
     List<Future<PostResult>> posted = new ArrayList<>();
     return get(mail -> {
@@ -130,7 +130,7 @@ final class TestMail implements AutoCloseable {
     return Digests.sha256(message);
   }
 
-  /** What is wrong with a signature that {@link #SIGNER} did not make. */
+  /// What is wrong with a signature that [#SIGNER] did not make.
   static String objection(Bytes signer, byte[] message, byte[] signature) {
     return signer.equals(SIGNER.key()) && MessageDigest.isEqual(seal(message), signature)
         ? null

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Attack: keys and signatures of another algorithm, of another length, or damaged. */
+/// Attack: keys and signatures of another algorithm, of another length, or damaged.
 @Tag("slow")
 class HostileProofAttackTest {
 

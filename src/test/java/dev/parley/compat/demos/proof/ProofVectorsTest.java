@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the original client made of one master seed, and what its libraries make of text. */
+/// What the original client made of one master seed, and what its libraries make of text.
 class ProofVectorsTest {
 
   private static final HexFormat HEX = HexFormat.of();

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** One address that opens connection after connection. */
+/// One address that opens connection after connection.
 class ConnectionFloodAttackTest {
 
   private static final String EVE = "X-Forwarded-For: 198.51.100.7, 192.0.2.1";

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** JSON that is small to send and large to read. */
+/// JSON that is small to send and large to read.
 class DeepJsonAttackTest {
 
   private static byte[] bytes(String text) {
@@ -24,7 +24,7 @@ class DeepJsonAttackTest {
         .isInstanceOf(InvalidJson.class);
   }
 
-  /** Each of the two passes copies the message as characters, and makes short-lived names. */
+  /// Each of the two passes copies the message as characters, and makes short-lived names.
   @Test
   void reading_many_names_builds_no_tree() throws Exception {
     StringBuilder names = new StringBuilder("{\"type\":\"x\",\"payload\":{\"a\":[");

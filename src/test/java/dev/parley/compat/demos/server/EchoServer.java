@@ -13,7 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** A server on the ground of the two: sends back what comes, in time or when told to. */
+/// A server on the ground of the two: sends back what comes, in time or when told to.
 final class EchoServer extends VerticleBase implements SocketHandler, AutoCloseable {
 
   private static final SocketOptions ANYWHERE =
@@ -57,7 +57,7 @@ final class EchoServer extends VerticleBase implements SocketHandler, AutoClosea
     return stopped.future();
   }
 
-  /** Lets go of a message that begins with "hold". */
+  /// Lets go of a message that begins with "hold".
   void release(String message) {
     context.runOnContext(_ -> held.remove(message).complete());
   }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Many connections that each send most of a large message, and wait. */
+/// Many connections that each send most of a large message, and wait.
 class HalfArrivedAttackTest {
 
   private static final int LARGE = 16 << 20;

@@ -37,7 +37,7 @@ class QueueDeliveryTest {
   private final MailClient mail = new MailClient(vertx, addresses, 100);
   private final DeliveryOrder order = new DeliveryOrder();
 
-  /** Removals that the store has not finished. */
+  /// Removals that the store has not finished.
   private final BlockingQueue<Message<MailChange.Batch>> removals = new LinkedBlockingQueue<>();
 
   private volatile List<WaitingLetter> queue = List.of(LETTER);
@@ -72,7 +72,7 @@ class QueueDeliveryTest {
         queue.stream().filter(letter -> letter.sequence() > afterSequence).toList());
   }
 
-  /** A connection that confirms everything at once. */
+  /// A connection that confirms everything at once.
   private BlockingQueue<WaitingLetter> connect() {
     BlockingQueue<WaitingLetter> received = new LinkedBlockingQueue<>();
     QueueDelivery.Recipient client =

@@ -7,7 +7,7 @@ import dev.parley.OptionsEditor;
 import dev.parley.compat.demos.server.SocketCounters.Reason;
 import org.junit.jupiter.api.Test;
 
-/** Clients that make the server send much, and read nothing of it. */
+/// Clients that make the server send much, and read nothing of it.
 class SlowReaderAttackTest {
 
   @Test

@@ -27,7 +27,7 @@ class SocketServerTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Duration SHORT = Duration.ofMillis(60);
 
-  /** For a client that answers at once, on a machine that is busy with other things. */
+  /// For a client that answers at once, on a machine that is busy with other things.
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   @Test

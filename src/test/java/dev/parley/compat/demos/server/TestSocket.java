@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A WebSocket client that sends any bytes it is told to, and reads when it is told to. */
+/// A WebSocket client that sends any bytes it is told to, and reads when it is told to.
 public final class TestSocket implements AutoCloseable {
 
   public static final int CONTINUATION = 0;
@@ -24,7 +24,7 @@ public final class TestSocket implements AutoCloseable {
   public static final int PING = 9;
   public static final int PONG = 10;
 
-  /** What came from the server; a close without a close frame is null. */
+  /// What came from the server; a close without a close frame is null.
   public record Frame(int opcode, byte[] payload) {
 
     public String text() {
@@ -55,14 +55,14 @@ public final class TestSocket implements AutoCloseable {
     return client;
   }
 
-  /** A client whose system takes little before it reads. */
+  /// A client whose system takes little before it reads.
   public static TestSocket slow(int port) {
     TestSocket client = open(port, 4_096);
     client.upgrade("/");
     return client;
   }
 
-  /** Connects without asking for anything. */
+  /// Connects without asking for anything.
   static TestSocket open(int port, int receiveBuffer) {
     try {
       Socket socket = new Socket();
@@ -92,7 +92,7 @@ public final class TestSocket implements AutoCloseable {
     }
   }
 
-  /** The lines of the answer to the handshake. */
+  /// The lines of the answer to the handshake.
   List<String> handshake() {
     return handshake;
   }
@@ -105,7 +105,7 @@ public final class TestSocket implements AutoCloseable {
     raw(frame(true, opcode, payload));
   }
 
-  /** The bytes of one frame, with a mask that changes nothing. */
+  /// The bytes of one frame, with a mask that changes nothing.
   public static byte[] frame(boolean last, int opcode, byte[] payload) {
     ByteArrayOutputStream frame = new ByteArrayOutputStream(payload.length + 14);
     frame.write((last ? 0x80 : 0) | opcode);
@@ -135,7 +135,7 @@ public final class TestSocket implements AutoCloseable {
     }
   }
 
-  /** Like {@link #raw}, for a server that may have hung up. */
+  /// Like [#raw], for a server that may have hung up.
   public boolean tryRaw(byte[] bytes) {
     try {
       raw(bytes);
@@ -145,7 +145,7 @@ public final class TestSocket implements AutoCloseable {
     }
   }
 
-  /** The next text that the server sends; pings stay unanswered. */
+  /// The next text that the server sends; pings stay unanswered.
   public String readWithoutPongs() {
     Frame frame = readFrame();
     while (frame != null && frame.opcode() == PING) {
@@ -157,7 +157,7 @@ public final class TestSocket implements AutoCloseable {
     return frame.text();
   }
 
-  /** The next text that the server sends; pings are answered. */
+  /// The next text that the server sends; pings are answered.
   public String read() {
     while (true) {
       Frame frame = readFrame();
@@ -171,7 +171,7 @@ public final class TestSocket implements AutoCloseable {
     }
   }
 
-  /** The next frame, null when the server has hung up. */
+  /// The next frame, null when the server has hung up.
   public Frame readFrame() {
     try {
       int opcode = in.readUnsignedByte() & 0x0f;
@@ -189,7 +189,7 @@ public final class TestSocket implements AutoCloseable {
     }
   }
 
-  /** Whether the server hangs up, whatever it says before. */
+  /// Whether the server hangs up, whatever it says before.
   public boolean isHungUp() {
     for (Frame frame = readFrame(); frame != null; frame = readFrame()) {
       if (frame.opcode() == PING) {
@@ -199,7 +199,7 @@ public final class TestSocket implements AutoCloseable {
     return true;
   }
 
-  /** Whether nothing comes for a moment. */
+  /// Whether nothing comes for a moment.
   public boolean hearsNothing(int millis) {
     try {
       socket.setSoTimeout(millis);
@@ -223,7 +223,7 @@ public final class TestSocket implements AutoCloseable {
     }
   }
 
-  /** Everything until the server hangs up, as text. */
+  /// Everything until the server hangs up, as text.
   String rest() {
     try {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);

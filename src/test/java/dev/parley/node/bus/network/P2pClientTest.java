@@ -171,7 +171,7 @@ class P2pClientTest {
     return Hash.of(bytes);
   }
 
-  /** Asks on the client's context. */
+  /// Asks on the client's context.
   private <T> T onContext(Supplier<Future<T>> question) {
     Promise<T> promise = Promise.promise();
     context.runOnContext(_ -> question.get().onComplete(promise));

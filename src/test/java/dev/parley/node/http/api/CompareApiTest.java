@@ -59,7 +59,7 @@ class CompareApiTest {
             .toList());
   }
 
-  /** The part that a client computes from a page. */
+  /// The part that a client computes from a page.
   private static JsonObject part(JsonObject page) {
     JsonArray messages = page.getJsonArray("messages");
     ByteBuffer listed = ByteBuffer.allocate(16 * messages.size());
@@ -132,7 +132,7 @@ class CompareApiTest {
     }
   }
 
-  /** At the large size it prints the figures of the page on performance. */
+  /// At the large size it prints the figures of the page on performance.
   @Test
   void many_chats_are_compared_in_a_few_requests() {
     int messagesEach = TestSize.of(10, 500);
@@ -170,7 +170,7 @@ class CompareApiTest {
     }
   }
 
-  /** Removes the chats that an answer completes, and returns its number of messages. */
+  /// Removes the chats that an answer completes, and returns its number of messages.
   private static int advance(List<JsonObject> open, JsonArray answered) {
     int messages = 0;
     for (Object chat : answered) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Addressed, erasing and disappearing messages, conditions, and the responses in a channel. */
+/// Addressed, erasing and disappearing messages, conditions, and the responses in a channel.
 class DirectivesApiTest {
 
   private static HttpTestNode node;
@@ -185,7 +185,7 @@ class DirectivesApiTest {
     return ben.get("/groups/" + group + "/ops").json().getString("cursor");
   }
 
-  /** Publishes an identity, and returns the condition that there is no newer one. */
+  /// Publishes an identity, and returns the condition that there is no newer one.
   private static JsonArray published(HttpTestUser user, int content) {
     byte[] blob = {(byte) content};
     assertThat(user.publish(blob).status()).isEqualTo(202);
@@ -232,7 +232,7 @@ class DirectivesApiTest {
     assertThat(reply.code()).isEqualTo(code);
   }
 
-  /** The ids of the next messages of a stream. */
+  /// The ids of the next messages of a stream.
   private static List<Hash> next(TestStream stream, int count) {
     return Stream.generate(stream::next)
         .filter(event -> event.kind().equals("message"))

@@ -23,7 +23,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** The public description of a node. Every response is also checked against openapi.json. */
+/// The public description of a node. Every response is also checked against openapi.json.
 class NodeApiTest {
 
   @AutoClose

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An overloaded node refuses requests, and says when to try again. */
+/// An overloaded node refuses requests, and says when to try again.
 @Tag("slow")
 class OverloadTest {
 

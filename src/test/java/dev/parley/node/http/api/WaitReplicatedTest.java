@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What HTTP answers with {@code wait=replicated}. The test plays the peer-to-peer side. */
+/// What HTTP answers with `wait=replicated`. The test plays the peer-to-peer side.
 class WaitReplicatedTest {
 
   private static final Bytes NONCE = Bytes.of(new byte[Limits.NONCE_BYTES]);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is told of a message with {@code to} and {@code until}. */
+/// Who is told of a message with `to` and `until`.
 @Tag("slow")
 class EphemeralMessagesTest {
 

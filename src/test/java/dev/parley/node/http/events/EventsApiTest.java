@@ -36,11 +36,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Event streams, whatever happens to the feed and to the client. */
+/// Event streams, whatever happens to the feed and to the client.
 @Tag("slow")
 class EventsApiTest {
 
-  /** Short, so that the node looks after its streams often. */
+  /// Short, so that the node looks after its streams often.
   private static final Duration HEARTBEAT = Duration.ofMillis(300);
 
   private static final HttpOptions OPTIONS =
@@ -82,7 +82,7 @@ class EventsApiTest {
         .toList();
   }
 
-  /** Opens a stream and waits until it is live. */
+  /// Opens a stream and waits until it is live.
   private TestStream live() {
     TestStream stream = TestStream.open(alice, null);
     assertThat(stream.next().kind()).isEqualTo("ready");
@@ -118,7 +118,7 @@ class EventsApiTest {
     return TestStream.open(node, TestStream.request(alice, "/events?" + query, Map.of()));
   }
 
-  /** Reads the end of a poll, and returns its cursor. */
+  /// Reads the end of a poll, and returns its cursor.
   private static String endOf(TestStream poll) {
     Block end = poll.next();
     assertThat(end.kind()).isEqualTo("end");
@@ -230,7 +230,7 @@ class EventsApiTest {
         catchingUp, FakeNetwork.peer(FakeNetwork.id(1), true, List.of(), FakeNetwork.equalAt(ms)));
   }
 
-  /** The next block, which should be a comment. A late state of the node is passed over. */
+  /// The next block, which should be a comment. A late state of the node is passed over.
   private static Block nextComment(TestStream stream) {
     Block block = stream.nextBlock();
     return "node".equals(block.kind()) ? nextComment(stream) : block;
@@ -281,7 +281,7 @@ class EventsApiTest {
     }
   }
 
-  /** A random record whose signed time fits into an hlc, as that of every stored record does. */
+  /// A random record whose signed time fits into an hlc, as that of every stored record does.
   private SignedRecord withPossibleTime(Domain domain) {
     return Stream.generate(() -> random.of(domain))
         .filter(record -> record.signed().originTs() < 1L << 47)

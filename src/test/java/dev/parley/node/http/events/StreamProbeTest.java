@@ -43,7 +43,7 @@ class StreamProbeTest {
     }
   }
 
-  /** Returns the status line and the headers of the response. */
+  /// Returns the status line and the headers of the response.
   private String probe(HttpTestNode node) throws IOException {
     Socket socket = new Socket("127.0.0.1", node.port());
     sockets.add(socket);

@@ -19,7 +19,7 @@ class StreamQuotaTest {
 
   private final AtomicLong nanos = new AtomicLong();
 
-  /** Of 16 connections, 12 may be streams. */
+  /// Of 16 connections, 12 may be streams.
   private final StreamQuota quota =
       new StreamQuota(EventStreamLimits.defaults().withCounts(2, 8), 16, nanos::get);
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A typing signal reaches only who wants it, only from who may write, and is never stored. */
+/// A typing signal reaches only who wants it, only from who may write, and is never stored.
 class TypingAttackTest {
 
   @TempDir private static Path directory;
@@ -49,7 +49,7 @@ class TypingAttackTest {
     return stream;
   }
 
-  /** Signals are sent at once, so one that does not come before a later message never comes. */
+  /// Signals are sent at once, so one that does not come before a later message never comes.
   private void assertNoSignal(TestStream stream, HttpTestUser user) {
     user.send(user.address(), "note");
     assertThat(stream.next().kind()).isEqualTo("message");
@@ -59,7 +59,7 @@ class TypingAttackTest {
     return reply.json().getString("status");
   }
 
-  /** Alice is the admin. Bob has accepted it. */
+  /// Alice is the admin. Bob has accepted it.
   private Hash create(ChatKind kind, HttpTestUser... invited) {
     Bytes nonce = Bytes.of(new byte[16]);
     Hash chat = Ids.groupChat(alice.address(), kind, nonce);

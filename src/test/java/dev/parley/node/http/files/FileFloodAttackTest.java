@@ -24,7 +24,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody tries to fill the disk of a node with files. */
+/// Somebody tries to fill the disk of a node with files.
 class FileFloodAttackTest {
 
   @TempDir private Path directory;

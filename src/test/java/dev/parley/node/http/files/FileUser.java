@@ -12,7 +12,7 @@ import dev.parley.protocol.records.FileRecord;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 
-/** A user who uploads and downloads files. */
+/// A user who uploads and downloads files.
 final class FileUser {
 
   final HttpTestUser user;
@@ -33,7 +33,7 @@ final class FileUser {
     return "/files/" + file.ref();
   }
 
-  /** Sends the record, with any size. */
+  /// Sends the record, with any size.
   void announce(SampleFile file, long size, FileUser to) {
     FileRecord record = FileRecord.dialog(to.address(), file.id(), size, user.unsigned(++user.ts));
     String body = new JsonObject().put("file_id", file.id().toHex()).put("size", size).encode();
@@ -41,7 +41,7 @@ final class FileUser {
     assertThat(reply.status()).as(reply.body()).isEqualTo(202);
   }
 
-  /** Sends the record, the list and these pieces. */
+  /// Sends the record, the list and these pieces.
   void upload(SampleFile file, FileUser to, int... indexes) {
     announce(file, file.size(), to);
     assertThat(putList(file, file.list()).status()).isEqualTo(204);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Mallory knows the name and the bytes of a file that Ada has sent to Ben. */
+/// Mallory knows the name and the bytes of a file that Ada has sent to Ben.
 class ForeignFileAttackTest {
 
   private static HttpTestNode node;

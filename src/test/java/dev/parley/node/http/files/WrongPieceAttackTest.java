@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An author uploads other bytes than its record names. */
+/// An author uploads other bytes than its record names.
 class WrongPieceAttackTest {
 
   private static HttpTestNode node;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator sees and does. Every response is also checked against openapi.json. */
+/// What an operator sees and does. Every response is also checked against openapi.json.
 @Tag("slow")
 class AdminApiTest {
 

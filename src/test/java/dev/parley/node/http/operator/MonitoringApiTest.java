@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Health and metrics. */
+/// Health and metrics.
 class MonitoringApiTest {
 
   @TempDir private Path directory;

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Strangers try to become the operator of a node that has none. */
+/// Strangers try to become the operator of a node that has none.
 class OperatorCodeAttackTest {
 
   @TempDir private Path directory;

@@ -32,10 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What the operator of one of two real local nodes sees during and after the visit of a peer that
- * exchanges no records.
- */
+/// What the operator of one of two real local nodes sees during and after the visit of a peer that
+/// exchanges no records.
 @ExtendWith(VertxExtension.class)
 class TwoNodesStatusTest {
 

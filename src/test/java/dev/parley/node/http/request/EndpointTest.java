@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The table of endpoints agrees with openapi.json. */
+/// The table of endpoints agrees with openapi.json.
 class EndpointTest {
 
   private static final Set<String> METHODS = Set.of("get", "put", "post", "delete");

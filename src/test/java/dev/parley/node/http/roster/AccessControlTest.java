@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who gets into a private node, and what a removal ends. */
+/// Who gets into a private node, and what a removal ends.
 class AccessControlTest {
 
   @TempDir private Path directory;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who comes by a link with approval waits until an admin adds them. */
+/// Who comes by a link with approval waits until an admin adds them.
 @Tag("slow")
 class ApprovalTest {
 

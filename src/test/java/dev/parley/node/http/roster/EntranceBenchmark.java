@@ -25,10 +25,8 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Compares the CPU time of a send at a private node with that at an open one. Both run in this
- * process and get the same load in alternating rounds. Arguments: members, rounds, sends a round.
- */
+/// Compares the CPU time of a send at a private node with that at an open one. Both run in this
+/// process and get the same load in alternating rounds. Arguments: members, rounds, sends a round.
 final class EntranceBenchmark {
 
   private static final int CONNECTIONS = 4;
@@ -88,7 +86,7 @@ final class EntranceBenchmark {
     }
   }
 
-  /** The CPU time of one send in microseconds. All members take turns. */
+  /// The CPU time of one send in microseconds. All members take turns.
   private static double measure(HttpTestNode node, List<SigningKey> keys, int round, int sends) {
     List<List<byte[]>> signed =
         Stream.<List<byte[]>>generate(ArrayList::new).limit(CONNECTIONS).toList();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member and a stranger try to use the mailbox for linking devices as a way in. */
+/// A member and a stranger try to use the mailbox for linking devices as a way in.
 class GuestAttackTest {
 
   @TempDir private static Path directory;

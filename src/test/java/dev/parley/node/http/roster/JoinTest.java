@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Looking at a link, and joining by it. */
+/// Looking at a link, and joining by it.
 @Tag("slow")
 class JoinTest {
 
@@ -65,7 +65,7 @@ class JoinTest {
   private final HttpTestUser admin = network.admin;
   private final HttpTestUser mara = network.stranger();
 
-  /** The adds of one link in the roster and in a group. */
+  /// The adds of one link in the roster and in a group.
   private Link[] groupLink(Chat chat, Terms terms) {
     Link inGroup = link(admin, chat, network.stranger(), terms);
     return new Link[] {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A lock-out retires a key, and an admin's link admits its successor. */
+/// A lock-out retires a key, and an admin's link admits its successor.
 @Tag("slow")
 class KeyReplacementTest {
 

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Listed groups at the node that maintains them, with the attacks on them. */
+/// Listed groups at the node that maintains them, with the attacks on them.
 @Tag("slow")
 class ListedGroupsTest {
 
@@ -150,7 +150,7 @@ class ListedGroupsTest {
         reader.ask(new Query.Members(network.node.key.address(), juniors.id(), 500, null)));
   }
 
-  /** Null for a non-member. */
+  /// Null for a non-member.
   private Role roleOf(HttpTestUser user) {
     return members().members().stream()
         .filter(one -> one.address().equals(user.address()))
@@ -171,7 +171,7 @@ class ListedGroupsTest {
         new HttpTestUser(network.node, ListedGroupOps.linkKey(juniors.id())), juniors, add);
   }
 
-  /** A join that no node has checked. */
+  /// A join that no node has checked.
   private void smuggle(HttpTestUser user) {
     Link link = openLink();
     network.receive(
@@ -213,7 +213,7 @@ class ListedGroupsTest {
         Stream.concat(ownAdds(admin).stream(), Stream.of(link.add())).toList());
   }
 
-  /** An admin removes a key, and its owner comes back with a new one. */
+  /// An admin removes a key, and its owner comes back with a new one.
   private HttpTestUser replace(HttpTestUser old) {
     network.remove(old);
     HttpTestUser next = network.stranger();
@@ -617,7 +617,7 @@ class ListedGroupsTest {
     awaitRole(ada, Role.ADMIN);
   }
 
-  /** A join by the open link, whose key anybody can compute. */
+  /// A join by the open link, whose key anybody can compute.
   private MemberOp forgedJoin(Link link, HttpTestUser user) {
     return signed(
         link.key(),
@@ -643,7 +643,7 @@ class ListedGroupsTest {
                 caller.address(), ops.stream().<SignedRecord>map(op -> dated(op, 1_000)).toList()));
   }
 
-  /** Waits until the node has nothing left to sign in the group. */
+  /// Waits until the node has nothing left to sign in the group.
   private void awaitUpkeep() {
     Query.MaintenanceOf query =
         new Query.MaintenanceOf(network.node.key.address(), List.of(juniors.id()));

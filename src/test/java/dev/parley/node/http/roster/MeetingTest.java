@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Many people share one IP address at a private node, with the limits of the launcher's heap. */
+/// Many people share one IP address at a private node, with the limits of the launcher's heap.
 @Tag("slow")
 class MeetingTest {
 
@@ -41,7 +41,7 @@ class MeetingTest {
 
   @TempDir Path directory;
 
-  /** A person with a browser, which has connections of its own. */
+  /// A person with a browser, which has connections of its own.
   private record Person(HttpTestUser user, HttpClient browser) {}
 
   private PrivateHttpNode start(int connections) {
@@ -144,7 +144,7 @@ class MeetingTest {
     }
   }
 
-  /** Returns when the stream is live. */
+  /// Returns when the stream is live.
   private static Stream<String> listen(String url, Person person) throws Exception {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + "/events"));
     person
@@ -157,7 +157,7 @@ class MeetingTest {
     return response.body();
   }
 
-  /** Connections that are idle after one request. */
+  /// Connections that are idle after one request.
   private static List<RawConnection> open(HttpTestNode node, HttpTestUser user, int count) {
     List<RawConnection> all = new ArrayList<>();
     for (int i = 0; i < count; i++) {

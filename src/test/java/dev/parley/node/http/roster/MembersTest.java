@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The cache of members, before a store whose answers the test delays. */
+/// The cache of members, before a store whose answers the test delays.
 class MembersTest {
 
   private final Vertx vertx = Vertx.vertx();

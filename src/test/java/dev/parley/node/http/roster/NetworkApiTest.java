@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What members learn of their network. */
+/// What members learn of their network.
 class NetworkApiTest {
 
   @TempDir private static Path directory;

@@ -41,18 +41,18 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** A private node whose roster has the root key, the node and one admin. */
+/// A private node whose roster has the root key, the node and one admin.
 final class PrivateHttpNode implements AutoCloseable {
 
   static final String NAME = "Riverside Rowing";
 
-  /** A group or the roster. */
+  /// A group or the roster.
   record Chat(Hash id, ChatKind kind) {}
 
-  /** The key of a link, and its add in a chat. */
+  /// The key of a link, and its add in a chat.
   record Link(HttpTestUser key, Chat chat, Hash add) {
 
-    /** The op by which a newcomer joins. */
+    /// The op by which a newcomer joins.
     JsonObject join(HttpTestUser newcomer, Role role) {
       return join(newcomer, role, Terms.NONE);
     }
@@ -71,7 +71,7 @@ final class PrivateHttpNode implements AutoCloseable {
   final HttpTestUser admin;
   final HttpTestUser operator;
 
-  /** An operator whom the settings name, and who is not in the roster at first. */
+  /// An operator whom the settings name, and who is not in the roster at first.
   final HttpTestUser namedOperator;
 
   PrivateHttpNode(Path directory) {
@@ -172,13 +172,13 @@ final class PrivateHttpNode implements AutoCloseable {
     return user;
   }
 
-  /** Removes a member, and waits until the entrance knows. */
+  /// Removes a member, and waits until the entrance knows.
   void remove(HttpTestUser member) {
     change(admin, roster, OpType.REMOVE, member.address(), Role.MEMBER, Terms.NONE);
     await().until(() -> member.now().get("/conversations").status() == 403);
   }
 
-  /** A leave of the roster that names the heads, the author's adds and a successor. */
+  /// A leave of the roster that names the heads, the author's adds and a successor.
   MemberOp leave(HttpTestUser old, HttpTestUser successor) {
     return leave(old, Consent.leaveTerms(roster.id(), old.address(), successor.key));
   }
@@ -190,7 +190,7 @@ final class PrivateHttpNode implements AutoCloseable {
     return op(old, roster, OpType.REMOVE, old.address(), Role.MEMBER, terms, prev);
   }
 
-  /** Stores signed ops without any check, as if another node had taken them a moment from now. */
+  /// Stores signed ops without any check, as if another node had taken them a moment from now.
   void receive(List<MemberOp> ops) {
     long hlc = Hlc.of(System.currentTimeMillis() + 1, 0);
     node.store(
@@ -201,7 +201,7 @@ final class PrivateHttpNode implements AutoCloseable {
     return author.now().ops(op.chat(), author.json(op));
   }
 
-  /** Retires a key by its own leave, and returns the key that it has named. */
+  /// Retires a key by its own leave, and returns the key that it has named.
   HttpTestUser lockOut(HttpTestUser old) {
     HttpTestUser successor = stranger();
     Reply reply = send(old, leave(old, successor));
@@ -210,14 +210,14 @@ final class PrivateHttpNode implements AutoCloseable {
     return successor;
   }
 
-  /** Locks a key out, and returns its successor, which has joined by the admin's link. */
+  /// Locks a key out, and returns its successor, which has joined by the admin's link.
   HttpTestUser changeKey(HttpTestUser old) {
     HttpTestUser successor = lockOut(old);
     replace(old, successor);
     return successor;
   }
 
-  /** The admin makes a link that replaces a key, and the successor joins by it. */
+  /// The admin makes a link that replaces a key, and the successor joins by it.
   void replace(HttpTestUser old, HttpTestUser successor) {
     Reply reply = succeed(successor, old, linkReplacing(old));
     assertThat(reply.status()).as(reply.body()).isEqualTo(202);
@@ -231,7 +231,7 @@ final class PrivateHttpNode implements AutoCloseable {
     await().until(() -> user.now().get("/conversations").status() == 403);
   }
 
-  /** Joins with the consent to succeed a key. */
+  /// Joins with the consent to succeed a key.
   Reply succeed(HttpTestUser successor, HttpTestUser old, Link link) {
     return join(successor, link, Consent.joinTerms(roster.id(), old.address(), successor.key));
   }
@@ -261,7 +261,7 @@ final class PrivateHttpNode implements AutoCloseable {
     return hex.stream().map(one -> Hash.parse((String) one)).toList();
   }
 
-  /** Sends an op that names the heads, and also what the node says that it lacks. */
+  /// Sends an op that names the heads, and also what the node says that it lacks.
   static Hash change(
       HttpTestUser author, Chat chat, OpType type, Address target, Role role, Terms terms) {
     List<Hash> prev = new ArrayList<>(heads(author, chat));
@@ -276,13 +276,13 @@ final class PrivateHttpNode implements AutoCloseable {
     return op.key();
   }
 
-  /** An admin of the chat adds the key of a link. */
+  /// An admin of the chat adds the key of a link.
   static Link link(HttpTestUser maker, Chat chat, HttpTestUser key, Terms terms) {
     return new Link(
         key, chat, change(maker, chat, OpType.ADD, key.address(), Role.INVITATION, terms));
   }
 
-  /** A link to the network alone. */
+  /// A link to the network alone.
   Link link(Terms terms) {
     return link(admin, roster, stranger(), terms);
   }
@@ -300,7 +300,7 @@ final class PrivateHttpNode implements AutoCloseable {
     return newcomer.now().signed("POST", "/join", joinBody(newcomer, links));
   }
 
-  /** The addresses in a chat. */
+  /// The addresses in a chat.
   static List<String> members(HttpTestUser member, Chat chat) {
     return member
         .now()
@@ -312,7 +312,7 @@ final class PrivateHttpNode implements AutoCloseable {
         .toList();
   }
 
-  /** How many bytes the store has of a user. */
+  /// How many bytes the store has of a user.
   long storedBy(HttpTestUser user) {
     return await(new ReaderClient(node.vertx(), Addresses.of(node.id), 1).storedBy(user.address()));
   }

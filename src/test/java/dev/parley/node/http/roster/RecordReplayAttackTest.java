@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A reader of a record has its signature, and posts the record again as its author. */
+/// A reader of a record has its signature, and posts the record again as its author.
 @Tag("slow")
 class RecordReplayAttackTest {
 
@@ -68,7 +68,7 @@ class RecordReplayAttackTest {
 
   @TempDir private Path directory;
 
-  /** Once it is set, the node's clock stands still, so that no allowance refills. */
+  /// Once it is set, the node's clock stands still, so that no allowance refills.
   private final AtomicReference<Instant> stopped = new AtomicReference<>();
 
   private final InstantSource clock =
@@ -125,7 +125,7 @@ class RecordReplayAttackTest {
     }
   }
 
-  /** Writes at each record endpoint, and checks the request limit around the replays. */
+  /// Writes at each record endpoint, and checks the request limit around the replays.
   private void writeEverywhere(HttpTestUser author, HttpTestUser reader, int replays) {
     for (Endpoint endpoint : RECORD_ENDPOINTS) {
       Reply original = write(endpoint, author, reader);
@@ -170,7 +170,7 @@ class RecordReplayAttackTest {
     return Integer.parseInt(header.replaceAll("\"address\";r=(\\d+);.*", "$1"));
   }
 
-  /** Returns how many records of each kind a user's daily allowances still cover. */
+  /// Returns how many records of each kind a user's daily allowances still cover.
   private List<Integer> useUpAllowances(HttpTestNode node, HttpTestUser user) {
     Address author = user.address();
     Hash chat = RecordFactory.group(author, 1);

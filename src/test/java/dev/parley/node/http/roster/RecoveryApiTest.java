@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Fetching an identity with a recovery token. */
+/// Fetching an identity with a recovery token.
 @Tag("slow")
 class RecoveryApiTest {
   @TempDir private static Path directory;

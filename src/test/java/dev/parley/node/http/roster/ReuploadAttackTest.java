@@ -45,7 +45,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Handing back gives Mallory, a member of Ada's group, nothing but a late message of her own. */
+/// Handing back gives Mallory, a member of Ada's group, nothing but a late message of her own.
 class ReuploadAttackTest {
 
   private static PrivateHttpNode network;
@@ -56,7 +56,7 @@ class ReuploadAttackTest {
   private final Hash malloryAdded =
       change(ada, group, OpType.ADD, mallory.address(), Role.MEMBER, Terms.NONE);
 
-  /** When the next record is signed: an hour ago, and for another node. */
+  /// When the next record is signed: an hour ago, and for another node.
   private long ts = System.currentTimeMillis() - Hlc.HOUR_MS;
 
   @BeforeAll

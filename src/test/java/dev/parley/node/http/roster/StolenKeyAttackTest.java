@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A thief, or a member, tries to get around a lock-out or to misuse one. */
+/// A thief, or a member, tries to get around a lock-out or to misuse one.
 @Tag("slow")
 class StolenKeyAttackTest {
 
@@ -81,7 +81,7 @@ class StolenKeyAttackTest {
     assertThat(network.send(network.admin, add).code()).isEqualTo("validation");
   }
 
-  /** The join that another node has taken before it heard of the lock-out. */
+  /// The join that another node has taken before it heard of the lock-out.
   private void joinElsewhere(HttpTestUser user, Link link) {
     MemberOp add =
         PrivateHttpNode.op(

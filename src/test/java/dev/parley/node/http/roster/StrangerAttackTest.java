@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A key that is not in the roster tries everything at a private node. */
+/// A key that is not in the roster tries everything at a private node.
 class StrangerAttackTest {
 
   @TempDir private static Path directory;
@@ -69,7 +69,7 @@ class StrangerAttackTest {
         .toList();
   }
 
-  /** A well-formed request. A new endpoint that takes a record must be added here. */
+  /// A well-formed request. A new endpoint that takes a record must be added here.
   private static Reply call(HttpTestUser user, Endpoint endpoint, Chat chat) {
     Address peer = network.admin.address();
     byte[] large = new byte[60_000];
@@ -140,7 +140,7 @@ class StrangerAttackTest {
     }
   }
 
-  /** Masks the lines of a signing string that depend on the caller: user, time and digest. */
+  /// Masks the lines of a signing string that depend on the caller: user, time and digest.
   private static String withoutCallersValues(Reply reply) {
     return reply.body().replaceAll("0x\\p{XDigit}{40}|\\p{XDigit}{64}|\\d{13}", "…");
   }

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** CORS headers for pages of other origins. */
+/// CORS headers for pages of other origins.
 class CorsTest {
 
   private static final String PEER = "16Uiu2HAmQBvUdUdLK1otajx95jwuMdBa8GhFLtm8sf3nychNusBJ";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which endpoint the router finds for a request. */
+/// Which endpoint the router finds for a request.
 class EndpointRouterTest {
 
   private static Vertx vertx;

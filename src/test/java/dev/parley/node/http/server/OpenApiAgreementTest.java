@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The node responds as openapi.json says. */
+/// The node responds as openapi.json says.
 class OpenApiAgreementTest {
 
   private final ApiDescription api = new ApiDescription();

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A client that changes its key all the time cannot fill the memory of the rate limiter. */
+/// A client that changes its key all the time cannot fill the memory of the rate limiter.
 @Tag("slow")
 class RateLimitKeysAttackTest {
 

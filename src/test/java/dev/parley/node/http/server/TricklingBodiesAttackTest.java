@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Outsiders fill the memory for long bodies, and send just fast enough not to stall. */
+/// Outsiders fill the memory for long bodies, and send just fast enough not to stall.
 class TricklingBodiesAttackTest {
 
   private static final long PIECE = Pieces.PIECE_BYTES + MemoryBudget.MIN_BYTES;

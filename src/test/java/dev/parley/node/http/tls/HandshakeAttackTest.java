@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Attacks on TLS, most of them before Vert.x knows of the connection. */
+/// Attacks on TLS, most of them before Vert.x knows of the connection.
 @Tag("slow")
 @NeedsLinux
 class HandshakeAttackTest {
@@ -83,7 +83,7 @@ class HandshakeAttackTest {
     }
   }
 
-  /** The node fails the test when it closes if an event loop was blocked. */
+  /// The node fails the test when it closes if an event loop was blocked.
   @Test
   void a_flood_of_handshakes_is_computed_beside_the_event_loop() throws IOException {
     HttpTestUser user = new HttpTestUser(node);

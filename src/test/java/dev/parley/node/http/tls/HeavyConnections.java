@@ -8,17 +8,17 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 
-/** HTTP/2 connections of a stranger that make the node keep as much as they can. */
+/// HTTP/2 connections of a stranger that make the node keep as much as they can.
 public final class HeavyConnections implements AutoCloseable {
 
-  /** As many as fit into a frame. */
+  /// As many as fit into a frame.
   static final int MOST_SETTINGS = 2_730;
 
   private static final int UNKNOWN_FRAME = 0x7f;
 
   private final Deque<RawHttp2> open = new ArrayDeque<>();
 
-  /** Opens another one, and sends the largest settings and head. Keeps the newest thousand. */
+  /// Opens another one, and sends the largest settings and head. Keeps the newest thousand.
   public void add(int port, String from) throws IOException {
     RawHttp2 connection = add(port, from, MOST_SETTINGS);
     connection.request("GET", "/node", Map.of("x", "0".repeat(8_000)), 0);
@@ -27,10 +27,8 @@ public final class HeavyConnections implements AutoCloseable {
     }
   }
 
-  /**
-   * Sends unknown settings, every other time twice, and fills the table of headers. Waits for the
-   * answer.
-   */
+  /// Sends unknown settings, every other time twice, and fills the table of headers. Waits for the
+  /// answer.
   RawHttp2 add(int port, String from, int unknownSettings) throws IOException {
     ByteBuffer settings = ByteBuffer.allocate(6 * unknownSettings);
     for (int i = 0; i < unknownSettings; i++) {

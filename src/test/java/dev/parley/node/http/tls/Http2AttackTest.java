@@ -33,14 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The attacks that HTTP/2 adds. After each, the node has its memory back and serves others. */
+/// The attacks that HTTP/2 adds. After each, the node has its memory back and serves others.
 @Tag("slow")
 @NeedsLinux
 class Http2AttackTest {
 
   private static final String ATTACKER = "127.0.0.2";
 
-  /** No timeout ends an attack here before the limit that a test is about. */
+  /// No timeout ends an attack here before the limit that a test is about.
   private static HttpTestNode patient;
 
   private static HttpTestNode hasty;
@@ -282,7 +282,7 @@ class Http2AttackTest {
     }
   }
 
-  /** Opens streams whose errors the client does not take. */
+  /// Opens streams whose errors the client does not take.
   private static void hold(RawHttp2 client, int streams) {
     for (int i = 0; i < streams; i++) {
       client.get("/nothing");

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The API and the pages over TLS, with both versions of HTTP. */
+/// The API and the pages over TLS, with both versions of HTTP.
 @Tag("slow")
 class HttpsTest {
 

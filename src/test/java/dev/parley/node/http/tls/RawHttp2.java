@@ -21,19 +21,17 @@ import java.util.Locale;
 import java.util.Map;
 import javax.net.ssl.SSLSocket;
 
-/** An HTTP/2 client that sends any frame, and acknowledges nothing. */
+/// An HTTP/2 client that sends any frame, and acknowledges nothing.
 final class RawHttp2 implements AutoCloseable {
 
   static final int END_STREAM = 1;
   static final int END_HEADERS = 4;
   private static final int PRIORITY = 0x20;
 
-  /**
-   * @param status 0 unless the frame is the head of a response
-   */
+  /// @param status 0 unless the frame is the head of a response
   record Frame(int type, int stream, byte[] payload, int status) {
 
-    /** The reason of a RST_STREAM or a GOAWAY. */
+    /// The reason of a RST_STREAM or a GOAWAY.
     Http2Error error() {
       int offset = type == Http2FrameTypes.GO_AWAY ? 4 : 0;
       return Http2Error.valueOf(ByteBuffer.wrap(payload).getInt(offset));
@@ -50,9 +48,7 @@ final class RawHttp2 implements AutoCloseable {
     this(node, "127.0.0.1", 65_535);
   }
 
-  /**
-   * @param window how much of each response the node may send
-   */
+  /// @param window how much of each response the node may send
   RawHttp2(HttpTestNode node, String from, int window) throws IOException {
     this(
         TestTls.plain(node, from),
@@ -72,7 +68,7 @@ final class RawHttp2 implements AutoCloseable {
     return request("GET", path, Map.of(), END_HEADERS | END_STREAM);
   }
 
-  /** Opens a stream, and returns its number. */
+  /// Opens a stream, and returns its number.
   int request(String method, String path, Map<String, String> others, int flags) {
     Http2Headers headers = new DefaultHttp2Headers(false);
     headers.method(method).path(path).scheme("https").authority("127.0.0.1");
@@ -93,7 +89,7 @@ final class RawHttp2 implements AutoCloseable {
     send(Http2FrameTypes.RST_STREAM, 0, id, cancel);
   }
 
-  /** Sends a frame; false if the node has closed the connection. */
+  /// Sends a frame; false if the node has closed the connection.
   boolean send(int type, int flags, int id, byte[] payload) {
     ByteBuffer frame = ByteBuffer.allocate(9 + payload.length);
     frame.putInt(payload.length << 8 | type).put((byte) flags).putInt(id).put(payload);
@@ -105,7 +101,7 @@ final class RawHttp2 implements AutoCloseable {
     }
   }
 
-  /** The next frame of a type; null if the node closes the connection first. */
+  /// The next frame of a type; null if the node closes the connection first.
   Frame next(int type) {
     try {
       while (true) {
@@ -121,12 +117,12 @@ final class RawHttp2 implements AutoCloseable {
     }
   }
 
-  /** The status of the next response. */
+  /// The status of the next response.
   int status() {
     return next(Http2FrameTypes.HEADERS).status;
   }
 
-  /** Reads until the node closes the connection. Fails if it does not. */
+  /// Reads until the node closes the connection. Fails if it does not.
   void awaitClose() {
     next(-1);
   }

@@ -20,7 +20,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Two certificates for 127.0.0.1, and clients that trust them. */
+/// Two certificates for 127.0.0.1, and clients that trust them.
 public final class TestTls {
 
   public static final CertifiedKey FIRST = certificate("ip:127.0.0.1");
@@ -33,7 +33,7 @@ public final class TestTls {
     return HttpTestNode.options().withInstances(1).withHttps(https);
   }
 
-  /** A node with a certificate, whose users call it by HTTP/2. */
+  /// A node with a certificate, whose users call it by HTTP/2.
   static HttpTestNode node(Path directory, HttpOptions options) {
     HttpTestNode node = HttpTestNode.withStore(directory, options);
     node.certificates().set(FIRST);
@@ -47,13 +47,13 @@ public final class TestTls {
     return client;
   }
 
-  /** A connection whose handshake is done. */
+  /// A connection whose handshake is done.
   static SSLSocket connect(HttpTestNode node, String version, String... protocols)
       throws IOException {
     return secure(plain(node, "127.0.0.1"), version, protocols);
   }
 
-  /** A connection from an address of the loopback network that has sent nothing. */
+  /// A connection from an address of the loopback network that has sent nothing.
   static Socket plain(HttpTestNode node, String from) throws IOException {
     return plain(node.httpsPort(), from);
   }
@@ -79,7 +79,7 @@ public final class TestTls {
     return socket;
   }
 
-  /** A new one each time, so that no session is resumed. */
+  /// A new one each time, so that no session is resumed.
   public static SSLContext context() {
     try {
       KeyStore trusted = KeyStore.getInstance("PKCS12");

@@ -29,10 +29,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/**
- * Measures the CPU time of a signed send with and without TLS, without that of the senders. Each
- * connection has one request at a time, as a person's has. Argument: sends a round.
- */
+/// Measures the CPU time of a signed send with and without TLS, without that of the senders. Each
+/// connection has one request at a time, as a person's has. Argument: sends a round.
 public final class TlsLoad {
 
   private static final int CONNECTIONS = 32;
@@ -72,7 +70,7 @@ public final class TlsLoad {
     System.exit(0);
   }
 
-  /** The microseconds of the node's CPU for one send. */
+  /// The microseconds of the node's CPU for one send.
   private double measure(Way way, int each) {
     HttpClientOptions options = new HttpClientOptions().setSsl(way != Way.PLAIN).setTrustAll(true);
     if (way == Way.HTTP2) {

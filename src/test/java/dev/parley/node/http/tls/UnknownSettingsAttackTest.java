@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A stranger sends HTTP/2 settings that mean nothing. Kept, they take 110 KB a connection. */
+/// A stranger sends HTTP/2 settings that mean nothing. Kept, they take 110 KB a connection.
 @OwnJvm("it measures the heap")
 class UnknownSettingsAttackTest {
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All times are virtual, and so exact. */
+/// All times are virtual, and so exact.
 @Tag("slow")
 class ConfirmerTest {
 

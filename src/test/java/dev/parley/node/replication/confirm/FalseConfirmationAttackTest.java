@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Peers confirm records that they drop, or send a node what it must not store. */
+/// Peers confirm records that they drop, or send a node what it must not store.
 class FalseConfirmationAttackTest {
 
   private PeerNetwork network;
@@ -38,7 +38,7 @@ class FalseConfirmationAttackTest {
     network.close();
   }
 
-  /** Connects a host that stores nothing, and gives this answer to every request. */
+  /// Connects a host that stores nothing, and gives this answer to every request.
   private Host liar(byte... answer) {
     Host liar = network.stranger();
     Requests.serve(
@@ -56,7 +56,7 @@ class FalseConfirmationAttackTest {
     return siblings.confirm(siblings.message("hello")).result();
   }
 
-  /** The answer to a request; null if the stream is reset. */
+  /// The answer to a request; null if the stream is reset.
   private byte[] push(Host from, Peer to, byte[] request) {
     Future<Buffer> answer =
         Requests.request(

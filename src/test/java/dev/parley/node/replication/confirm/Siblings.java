@@ -15,7 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A node and its siblings, with real stores, in virtual time. A round trip takes 50 ms. */
+/// A node and its siblings, with real stores, in virtual time. A round trip takes 50 ms.
 final class Siblings {
 
   static final long ROUND_TRIP_MS = 50;
@@ -24,13 +24,13 @@ final class Siblings {
   final Peer origin;
   final Set<PeerId> trusted = new HashSet<>();
 
-  /** The number of records in each request that a sibling has taken to its store. */
+  /// The number of records in each request that a sibling has taken to its store.
   final List<Integer> batches = new ArrayList<>();
 
   private final Confirmer confirmer;
   private int messages;
 
-  /** A result, and how long it took. */
+  /// A result, and how long it took.
   record Timed(ConfirmResult result, long millis) {}
 
   Siblings(PeerNetwork network) {
@@ -44,7 +44,7 @@ final class Siblings {
     return add(0);
   }
 
-  /** Connects a sibling whose disk takes this long for a commit. */
+  /// Connects a sibling whose disk takes this long for a commit.
   Peer add(long commitMillis) {
     Peer peer = network.start();
     trusted.add(peer.host().peerId());
@@ -64,7 +64,7 @@ final class Siblings {
     return peer;
   }
 
-  /** A stamped message that no node has, so that neither gossip nor sync can bring it. */
+  /// A stamped message that no node has, so that neither gossip nor sync can bring it.
   Message message(String text) {
     RecordSigner author = origin.author(1);
     return RecordSigner.stamped(
@@ -84,7 +84,7 @@ final class Siblings {
         .await(ask(record).map(result -> new Timed(result, network.time().now() - start)));
   }
 
-  /** Lets no byte pass between a peer and the others, and closes no connection. */
+  /// Lets no byte pass between a peer and the others, and closes no connection.
   void freeze(Peer peer) {
     String ip =
         network.cluster().nodes().stream()

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files in a private network of real nodes. */
+/// Files in a private network of real nodes.
 @Tag("slow")
 class FileReplicationTest {
 
@@ -156,13 +156,13 @@ class FileReplicationTest {
     second.awaitFile(kept);
   }
 
-  /** Whether each node has this many files on its disk. */
+  /// Whether each node has this many files on its disk.
   private boolean allHold(int count) throws IOException {
     return SampleFile.allIn(FileDirectory.in(network.data("first"))).size() == count
         && SampleFile.allIn(FileDirectory.in(network.data("second"))).size() == count;
   }
 
-  /** In steps that each node sees, since none expires records after a jump of more than a day. */
+  /// In steps that each node sees, since none expires records after a jump of more than a day.
   private void passDays(int days) {
     for (int step = 0; step < 2 * days; step++) {
       ahead = ahead.plusHours(12);

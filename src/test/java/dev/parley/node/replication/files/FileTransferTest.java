@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** When a node asks whom for which piece, in virtual time. */
+/// When a node asks whom for which piece, in virtual time.
 class FileTransferTest {
 
   private final TransferNetwork network = new TransferNetwork();

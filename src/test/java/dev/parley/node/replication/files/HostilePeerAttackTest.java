@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Peers that lie, stall or flood cannot keep a file from a node. */
+/// Peers that lie, stall or flood cannot keep a file from a node.
 class HostilePeerAttackTest {
 
   private final TransferNetwork network = new TransferNetwork();
@@ -141,7 +141,7 @@ class HostilePeerAttackTest {
     assertThat(open).isEmpty();
   }
 
-  /** Opens a stream to the victim, which is in the list until it is closed. */
+  /// Opens a stream to the victim, which is in the list until it is closed.
   private FramedStream open(Host from, List<Stream> open) {
     Stream stream =
         network.cluster.await(from.open(victim.host().peerId(), TransferCodec.PROTOCOL));

@@ -21,14 +21,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/**
- * The files of a node in virtual time. A piece is right if it has its length and its first byte.
- */
+/// The files of a node in virtual time. A piece is right if it has its length and its first byte.
 final class MemoryFiles implements LocalFiles {
 
   final TreeMap<FileRef, LiveFile> live = new TreeMap<>();
 
-  /** The indexes of all pieces that were written, in order and with repeats. */
+  /// The indexes of all pieces that were written, in order and with repeats.
   final List<Integer> written = new ArrayList<>();
 
   private final Loop loop;
@@ -45,7 +43,7 @@ final class MemoryFiles implements LocalFiles {
     this.loop = loop;
   }
 
-  /** Stores the list and a range of pieces, as an upload does. */
+  /// Stores the list and a range of pieces, as an upload does.
   void hold(LiveFile file, int from, int to) {
     held.computeIfAbsent(file.ref(), _ -> new BitSet()).set(from, to);
   }

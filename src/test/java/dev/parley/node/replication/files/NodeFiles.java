@@ -24,10 +24,10 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 
-/** The files of a real node, over its event bus. Its methods block. */
+/// The files of a real node, over its event bus. Its methods block.
 public record NodeFiles(Vertx vertx, Parley node) {
 
-  /** Stores a record that was signed for this node some time ago; the size 0 withdraws. */
+  /// Stores a record that was signed for this node some time ago; the size 0 withdraws.
   public void announce(SigningKey author, SampleFile file, long size, Duration age) {
     long ts = System.currentTimeMillis() - age.toMillis();
     SignedRecord record =
@@ -44,7 +44,7 @@ public record NodeFiles(Vertx vertx, Parley node) {
     assertThat(outcomes.outcomes().getFirst().refusal()).isNull();
   }
 
-  /** Stores the list and all pieces of a live file. */
+  /// Stores the list and all pieces of a live file.
   public void put(SampleFile file) {
     LiveFile live = live(file);
     await(bytes().putList(live, file.list()));
@@ -53,13 +53,13 @@ public record NodeFiles(Vertx vertx, Parley node) {
     }
   }
 
-  /** Null unless the file is live here. */
+  /// Null unless the file is live here.
   public LiveFile live(SampleFile file) {
     ReaderClient reader = new ReaderClient(vertx, Addresses.of(node.peerId()), 1);
     return await(reader.fileOf(new Query.FileOf(file.ref(), null)));
   }
 
-  /** Waits until the node has the whole file, and compares its bytes. It asks no peer. */
+  /// Waits until the node has the whole file, and compares its bytes. It asks no peer.
   public void awaitFile(SampleFile file) {
     await().until(() -> live(file) != null && await(bytes().state(live(file))).complete());
     for (int index = 0; index < file.pieces().size(); index++) {

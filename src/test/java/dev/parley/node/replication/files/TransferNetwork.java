@@ -15,13 +15,13 @@ import dev.parley.protocol.records.Pieces;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Nodes that transfer files in virtual time. All of them have each record at once. */
+/// Nodes that transfer files in virtual time. All of them have each record at once.
 final class TransferNetwork {
 
   static final long SECOND = 1_000;
   static final long MINUTE = 60_000;
 
-  /** How many incomplete files these nodes track. */
+  /// How many incomplete files these nodes track.
   static final int TRACKED = 100;
 
   record Node(Host host, MemoryFiles files, FileTransfer transfer) {
@@ -47,7 +47,7 @@ final class TransferNetwork {
     return start(0);
   }
 
-  /** Starts a node that is catching up, with a limit of bytes for each peer. */
+  /// Starts a node that is catching up, with a limit of bytes for each peer.
   Node start(int kibPerSecond) {
     Host host = stranger();
     MemoryFiles files = new MemoryFiles(host.loop());
@@ -71,7 +71,7 @@ final class TransferNetwork {
     cluster.await(from.connect(to.addresses().getFirst().withPeer(to.peerId())));
   }
 
-  /** A record without bytes. */
+  /// A record without bytes.
   LiveFile announce(Node origin, long size) {
     byte[] id = new byte[Hash.LENGTH];
     cluster.random().nextBytes(id);

@@ -21,9 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A peer sends a real node the right list, and then pieces of the right length with other bytes.
- */
+/// A peer sends a real node the right list, and then pieces of the right length with other bytes.
 class WrongPieceFromPeerAttackTest {
 
   private final Vertx vertx = Vertx.vertx();

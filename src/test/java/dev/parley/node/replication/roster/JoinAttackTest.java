@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A peer that knows the network id, as each former member does, uses the join protocol. */
+/// A peer that knows the network id, as each former member does, uses the join protocol.
 class JoinAttackTest {
 
   private Host attacker;

@@ -18,7 +18,7 @@ class OwnAddressesTest {
   private static final String LOCAL_URL = "http://127.0.0.1:3000";
   private static final String SERVER = "https://chat.example.org";
 
-  /** A node with a URL and addresses; {@code joinedAt} is null for the first node. */
+  /// A node with a URL and addresses; `joinedAt` is null for the first node.
   private static OwnAddresses node(String joinedAt, String url, String... addresses) {
     List<Multiaddr> own = Stream.of(addresses).map(Multiaddr::parseOrUrl).toList();
     Host host =

@@ -39,7 +39,7 @@ class PrivatePeersLogTest {
     network.close();
   }
 
-  /** A joining node's roster is incomplete, so a node cannot claim that the peer was removed. */
+  /// A joining node's roster is incomplete, so a node cannot claim that the peer was removed.
   @Test
   void a_disconnect_is_attributed_to_the_local_copy_of_the_roster() {
     Node peer = network.addNode(network.first);

@@ -122,7 +122,7 @@ class PrivatePeersTest {
     assertThat(sleeper.rosterStatus(first.address())).isEqualTo(RosterStatus.FORMER);
   }
 
-  /** Joins, and the chain of configures by which an admin names them. */
+  /// Joins, and the chain of configures by which an admin names them.
   private void addPeopleByLink(SigningKey admin, int people) {
     SigningKey link = network.key();
     MemberOp add = first.by(admin, OpType.ADD, link.address(), Role.INVITATION);
@@ -195,7 +195,7 @@ class PrivatePeersTest {
     return op.withHlc(Hlc.of(first.nowMs() + 1_000, 0));
   }
 
-  /** Returns what signs, at any node, the root key's op that makes this removal void. */
+  /// Returns what signs, at any node, the root key's op that makes this removal void.
   private Function<Node, MemberOp> removeByAnAdmin(Node removed) {
     SigningKey admin = network.key();
     first.byRoot(OpType.ADD, admin.address(), Role.ADMIN);

@@ -57,7 +57,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A private network with real stores, gossip, sync and Kademlia, in virtual time. */
+/// A private network with real stores, gossip, sync and Kademlia, in virtual time.
 final class RosterNetwork implements AutoCloseable {
 
   static final String KADEMLIA = "/p2p-mes/kad/1.0.0";
@@ -70,7 +70,7 @@ final class RosterNetwork implements AutoCloseable {
   private final Path directory;
   private final List<Node> nodes = new ArrayList<>();
 
-  /** Founds a network with one node. */
+  /// Founds a network with one node.
   RosterNetwork(Path directory) {
     this(directory, new SimSwarm(1));
   }
@@ -95,21 +95,21 @@ final class RosterNetwork implements AutoCloseable {
     return SigningKey.of(secret);
   }
 
-  /** A machine with an empty store, on which the node does not run yet. */
+  /// A machine with an empty store, on which the node does not run yet.
   Node node(Node... introducers) {
     Node node = new Node(machine(), introducers);
     nodes.add(node);
     return node;
   }
 
-  /** A running node that the root key has added at another one. */
+  /// A running node that the root key has added at another one.
   Node addNode(Node at) {
     Node node = node(at);
     at.byRoot(OpType.ADD, node.address(), Role.NODE);
     return node.boot();
   }
 
-  /** A running node that has joined at another one, by a link that ends after some time. */
+  /// A running node that has joined at another one, by a link that ends after some time.
   Node joinNode(Node at, SigningKey link, long lifetimeMillis) {
     Node node = node(at);
     at.join(link, linkForNodes(at, link, lifetimeMillis), node.address(), Role.NODE);
@@ -125,7 +125,7 @@ final class RosterNetwork implements AutoCloseable {
     return at.write(at.op(root, OpType.ADD, link.address(), Role.INVITATION, terms, at.heads()));
   }
 
-  /** A host without store or reception: somebody who may try anything. */
+  /// A host without store or reception: somebody who may try anything.
   Host stranger() {
     return machine().host();
   }
@@ -143,7 +143,7 @@ final class RosterNetwork implements AutoCloseable {
     }
   }
 
-  /** Waits until all these nodes are connected with each other, and have the same records. */
+  /// Waits until all these nodes are connected with each other, and have the same records.
   void untilEqual(Node... all) {
     for (Node node : all) {
       until(
@@ -158,7 +158,7 @@ final class RosterNetwork implements AutoCloseable {
     nodes.forEach(node -> node.store.close());
   }
 
-  /** One node, which keeps its store when it is switched off. */
+  /// One node, which keeps its store when it is switched off.
   final class Node implements RecordStore, RosterStore {
 
     final SimSwarm.Node machine;
@@ -167,7 +167,7 @@ final class RosterNetwork implements AutoCloseable {
     private final long offsetMs;
     private final List<Multiaddr> introducers;
 
-    /** The records of other nodes, in the order in which they were submitted. */
+    /// The records of other nodes, in the order in which they were submitted.
     final List<SignedRecord> received = new ArrayList<>();
 
     Hash network = id;
@@ -280,7 +280,7 @@ final class RosterNetwork implements AutoCloseable {
                   id, target, type, role, ChatKind.NETWORK, Bytes.EMPTY, "", named, terms, signed));
     }
 
-    /** Writes an admin's op that names the heads, and some more ops. */
+    /// Writes an admin's op that names the heads, and some more ops.
     MemberOp by(SigningKey admin, OpType type, Address target, Role role, MemberOp... more) {
       List<Hash> prev =
           Stream.concat(heads().stream(), Stream.of(more).map(MemberOp::key)).toList();
@@ -295,7 +295,7 @@ final class RosterNetwork implements AutoCloseable {
       return write(op(link, OpType.ADD, newcomer, role, Terms.NONE, List.of(add.key())));
     }
 
-    /** The op by which a node is in the roster. */
+    /// The op by which a node is in the roster.
     MemberOp addOf(Node node) {
       Hash add = tracker.current().node(node.address()).add();
       return (MemberOp)
@@ -303,7 +303,7 @@ final class RosterNetwork implements AutoCloseable {
               Domain.MEMBERS, records(Domain.MEMBERS, List.of(add), 1 << 20).result().getFirst());
     }
 
-    /** What a client's request does. Returns the record with its stamp. */
+    /// What a client's request does. Returns the record with its stamp.
     <R extends SignedRecord> R write(R record) {
       return write(record, Source.LOCAL);
     }

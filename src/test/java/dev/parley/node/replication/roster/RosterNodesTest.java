@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A joining node gets answers of its store and published rosters, in either order. */
+/// A joining node gets answers of its store and published rosters, in either order.
 class RosterNodesTest {
 
   private static final Hash ID = Hash.of(new byte[Hash.LENGTH]);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A peer that is not in the roster tries the protocols of the nodes, and floods of connections. */
+/// A peer that is not in the roster tries the protocols of the nodes, and floods of connections.
 @Tag("slow")
 class StrangerAttackTest {
 

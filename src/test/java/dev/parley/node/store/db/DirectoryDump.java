@@ -18,16 +18,14 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/**
- * A data directory as lines of text, with bytes in hex. It knows no format of Parley's:
- *
- * <pre>
- * file PATH CONTENT
- * database PATH
- * column NAME
- * row KEY VALUE
- * </pre>
- */
+/// A data directory as lines of text, with bytes in hex. It knows no format of Parley's:
+///
+/// ```
+/// file PATH CONTENT
+/// database PATH
+/// column NAME
+/// row KEY VALUE
+/// ```
 public final class DirectoryDump {
 
   private static final HexFormat HEX = HexFormat.of();
@@ -41,7 +39,7 @@ public final class DirectoryDump {
     this.data = data;
   }
 
-  /** Dumps the directory of a node that has stopped. */
+  /// Dumps the directory of a node that has stopped.
   public static List<String> of(Path data) throws IOException, RocksDBException {
     List<Path> files;
     try (Stream<Path> all = Files.walk(data)) {
@@ -82,7 +80,7 @@ public final class DirectoryDump {
     }
   }
 
-  /** Makes the directory again. Lines of other kinds are skipped. */
+  /// Makes the directory again. Lines of other kinds are skipped.
   public static void restore(List<String> lines, Path data) throws IOException, RocksDBException {
     RocksLibrary.load(data.resolve("db"));
     DirectoryDump dump = new DirectoryDump(data);

@@ -24,7 +24,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
-/** A table whose index and filter have many partitions, and do not fit in the cache. */
+/// A table whose index and filter have many partitions, and do not fit in the cache.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LargeTablesTest {
 

@@ -25,7 +25,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
-/** Upgrades of a small made-up database. Its migrations go wrong if they run twice. */
+/// Upgrades of a small made-up database. Its migrations go wrong if they run twice.
 @OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
 class UpgradeTest {
 
@@ -164,7 +164,7 @@ class UpgradeTest {
         .start();
   }
 
-  /** Upgrades a database, and hangs in the second migration until the test ends. */
+  /// Upgrades a database, and hangs in the second migration until the test ends.
   public static void main(String[] arguments) {
     Migration.Step hang =
         rows -> {
@@ -257,7 +257,7 @@ class UpgradeTest {
     return Database.open(StoreOptions.at(directory), layout);
   }
 
-  /** The databases in the data directory. */
+  /// The databases in the data directory.
   private List<String> names() {
     return Stream.of(data.toFile().list()).filter(name -> name.startsWith("db")).sorted().toList();
   }

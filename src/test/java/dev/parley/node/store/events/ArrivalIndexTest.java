@@ -42,7 +42,7 @@ class ArrivalIndexTest {
     assertThat(find(40, 0, ALL)).isEmpty();
   }
 
-  /** The tags are few or many, so that some are in all parts of the ring and others in one. */
+  /// The tags are few or many, so that some are in all parts of the ring and others in one.
   @Test
   void the_newest_million_is_found_and_nothing_older() {
     Random random = new Random(1);

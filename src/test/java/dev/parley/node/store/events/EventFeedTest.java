@@ -230,7 +230,7 @@ class EventFeedTest {
     assertThat(feed.open(bob, old).resyncs).containsExactly(Resync.EXPIRED);
   }
 
-  /** Lets the newest arrival have this number. */
+  /// Lets the newest arrival have this number.
   private void skipTo(long number) {
     Arrival arrival = ArrivalLog.at(store.database, 1);
     store.damage(Column.ARRIVALS, Arrival.keyOf(number), arrival.encode());

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the streams of a group's users are told. */
+/// What the streams of a group's users are told.
 @Tag("slow")
 class GroupEventsTest {
 
@@ -64,7 +64,7 @@ class GroupEventsTest {
     store.close();
   }
 
-  /** Stores a record as it comes from another node. */
+  /// Stores a record as it comes from another node.
   @SuppressWarnings("unchecked")
   private <R extends SignedRecord> R take(R record) {
     R stamped = (R) record.withHlc(Hlc.of(record.signed().originTs(), 0));
@@ -324,7 +324,7 @@ class GroupEventsTest {
     assertThat(takeCount()).as("a join").isEqualTo(size);
   }
 
-  /** The events and signals that all streams have got since the last call. */
+  /// The events and signals that all streams have got since the last call.
   private int takeCount() {
     int count = 0;
     for (LiveEvents told : feed.sent) {

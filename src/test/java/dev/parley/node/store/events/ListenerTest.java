@@ -20,7 +20,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Event loops that answer late, or not at all. */
+/// Event loops that answer late, or not at all.
 class ListenerTest {
 
   private final Address alice = RecordFactory.user(1);

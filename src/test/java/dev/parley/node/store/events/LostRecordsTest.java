@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node that may have lost records knows none of its earlier cursors. */
+/// A node that may have lost records knows none of its earlier cursors.
 @Tag("slow")
 @OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
 @ExpectedErrors({"is damaged", "acknowledged records are missing"})

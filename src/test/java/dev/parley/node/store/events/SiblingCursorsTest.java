@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A stream begins at one node and continues at another. */
+/// A stream begins at one node and continues at another.
 class SiblingCursorsTest {
 
   private static final String SECOND = "16Uiu2HAmSecond";

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Mallory creates two groups whose ids have the same tag. That costs her about 2^31 hashes. */
+/// Mallory creates two groups whose ids have the same tag. That costs her about 2^31 hashes.
 class TagCollisionAttackTest {
 
   private final Hash first = id(1);

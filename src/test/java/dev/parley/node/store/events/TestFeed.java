@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** The feed of a {@link TestStore}, with streams that a test opens and closes. */
+/// The feed of a [TestStore], with streams that a test opens and closes.
 public final class TestFeed {
 
   private static final String LISTENER = "listener";
 
-  /** Enough for a few events, so that what was missed comes in several pages. */
+  /// Enough for a few events, so that what was missed comes in several pages.
   private static final int PAGE_BYTES = 2_000;
 
   final EventCursors cursors;
@@ -24,7 +24,7 @@ public final class TestFeed {
   private final List<TestStream> streams = new ArrayList<>();
   private long numbers;
 
-  /** What the monotonic clock says. */
+  /// What the monotonic clock says.
   long nowMs;
 
   public TestFeed(TestStore store) {
@@ -48,12 +48,12 @@ public final class TestFeed {
     return Future.succeededFuture();
   }
 
-  /** The cursor of a stream that has come as far as an arrival. */
+  /// The cursor of a stream that has come as far as an arrival.
   public String cursorAt(Arrival arrival) {
     return cursors.live(arrival.cursor());
   }
 
-  /** Opens a stream that begins now. */
+  /// Opens a stream that begins now.
   public TestStream open(Address user) {
     return open(user, null);
   }
@@ -68,7 +68,7 @@ public final class TestFeed {
     feed.close(new EventQuery.Close(LISTENER, stream.number));
   }
 
-  /** Tells all streams what has arrived. */
+  /// Tells all streams what has arrived.
   public void advance() {
     while (feed.advance()) {}
   }

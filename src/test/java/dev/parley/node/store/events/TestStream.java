@@ -11,7 +11,7 @@ import dev.parley.protocol.Hash;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A client's stream of events, with what it was told and where it is. */
+/// A client's stream of events, with what it was told and where it is.
 public final class TestStream {
 
   final long number;
@@ -27,7 +27,7 @@ public final class TestStream {
     this.cursor = cursor;
   }
 
-  /** Reads pages until nothing is missing. */
+  /// Reads pages until nothing is missing.
   TestStream open(EventFeed feed, String listener, int maxBytes) {
     while (feed.advance()) {}
     while (!live) {
@@ -57,7 +57,7 @@ public final class TestStream {
     live &= !told.evicted().contains(number);
   }
 
-  /** The records that it was told of, by their keys. */
+  /// The records that it was told of, by their keys.
   public List<Hash> keys() {
     return events.stream().map(event -> event.record().key()).toList();
   }

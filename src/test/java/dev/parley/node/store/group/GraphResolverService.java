@@ -31,10 +31,8 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/**
- * Resolves the op graphs of {@code small-graphs.test.ts}: one JSON line in, one out. Each graph
- * goes through the Java resolver, and through a store whose rows must equal those of a replay.
- */
+/// Resolves the op graphs of `small-graphs.test.ts`: one JSON line in, one out. Each graph goes
+/// through the Java resolver, and through a store whose rows must equal those of a replay.
 public final class GraphResolverService {
 
   private final TestStore store;
@@ -88,7 +86,7 @@ public final class GraphResolverService {
             .allMatch(user -> state.membership(user).equals(rows.member(chat, user).membership()));
   }
 
-  /** In the JSON form, {@code prev} holds indexes of earlier ops. */
+  /// In the JSON form, `prev` holds indexes of earlier ops.
   private MemberOp toOp(JsonObject json, List<MemberOp> earlier) {
     Address author = Address.parse(json.getString("author"));
     ChatKind kind = constant(ChatKind.class, json.getString("kind"));

@@ -81,7 +81,7 @@ class GroupReplayQueueTest {
                 .contains(Warning.Code.GROUP_FROZEN));
   }
 
-  /** A group is frozen only after a look at the authors of the removals during its replay. */
+  /// A group is frozen only after a look at the authors of the removals during its replay.
   private void storeRemovalByUnreadableAuthor() throws RocksDBException {
     store.writes.apply(roster.remove(root, user(100), MEMBER, List.of()), Source.REPLICA);
     store.writes.write();

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The published histories with links and nodes, and the published link. */
+/// The published histories with links and nodes, and the published link.
 class InvitationVectorsTest {
 
   private static final HexFormat HEX = HexFormat.of();

@@ -51,7 +51,7 @@ import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 
-/** What the store accepts from its own clients, and answers, about links and the roster. */
+/// What the store accepts from its own clients, and answers, about links and the roster.
 @Tag("slow")
 class InvitationsTest {
 

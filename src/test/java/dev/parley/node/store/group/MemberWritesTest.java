@@ -301,7 +301,7 @@ class MemberWritesTest {
     return RecordFactory.create(alice, 1, ChatKind.GROUP, title, NOW);
   }
 
-  /** An op that is in the store, as a replica has it. */
+  /// An op that is in the store, as a replica has it.
   private MemberOp stored(MemberOp op) {
     MemberOp stamped = op.withHlc(Hlc.of(op.signed().originTs(), 0));
     assertThat(store.replica(stamped).status()).isEqualTo(Status.STORED);
@@ -320,7 +320,7 @@ class MemberWritesTest {
     return op(author, OpType.REMOVE, target, Role.MEMBER, 2, prev);
   }
 
-  /** An op that names the heads of the group if it names nothing else. */
+  /// An op that names the heads of the group if it names nothing else.
   private MemberOp op(
       Address author, OpType type, Address target, Role role, int after, MemberOp... prev) {
     Hash[] named =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A removed user tries to return by links, and with chosen timestamps. */
+/// A removed user tries to return by links, and with chosen timestamps.
 class RemovalAttackTest {
 
   private final Address ada = RecordFactory.user(1);

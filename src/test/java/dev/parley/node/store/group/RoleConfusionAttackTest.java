@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A key of the roster is a person, a link or a node, and never two of these. */
+/// A key of the roster is a person, a link or a node, and never two of these.
 class RoleConfusionAttackTest {
 
   private final Address ada = RecordFactory.user(1);

@@ -19,7 +19,7 @@ import dev.parley.protocol.records.Terms;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Signs the ops of one group for a store, each a millisecond after the last. */
+/// Signs the ops of one group for a store, each a millisecond after the last.
 public final class ScriptedGroup {
 
   public final MemberOp create;
@@ -49,12 +49,12 @@ public final class ScriptedGroup {
         signed);
   }
 
-  /** An op that names the heads. */
+  /// An op that names the heads.
   public MemberOp add(Address author, Address target, Role role, Terms terms) {
     return op(author, OpType.ADD, target, role, terms, heads());
   }
 
-  /** An op that names the heads and some more ops. */
+  /// An op that names the heads and some more ops.
   public MemberOp remove(Address author, Address target, Role role, List<Hash> more) {
     return op(
         author,
@@ -65,7 +65,7 @@ public final class ScriptedGroup {
         Stream.concat(heads().stream(), more.stream()).toList());
   }
 
-  /** The op by which the link or node that {@code add} made lets somebody in. */
+  /// The op by which the link or node that `add` made lets somebody in.
   public MemberOp join(MemberOp add, Address newcomer, Role role, Terms terms) {
     return op(add.target(), OpType.ADD, newcomer, role, terms, List.of(add.key()));
   }
@@ -74,7 +74,7 @@ public final class ScriptedGroup {
     return join(link, newcomer, Role.MEMBER, Terms.NONE);
   }
 
-  /** Sends a client's op, which must be stored. */
+  /// Sends a client's op, which must be stored.
   public MemberOp accepted(MemberOp op) {
     Outcome outcome = store.local(op);
     if (outcome.status() != Outcome.Status.STORED) {
@@ -100,7 +100,7 @@ public final class ScriptedGroup {
     return new GroupRows(store.database).role(id, user);
   }
 
-  /** What clients get. */
+  /// What clients get.
   List<MemberOp> listed() {
     return store.reads.answer(new Query.GroupOps(create.author(), id, 10_000, null)).ops();
   }

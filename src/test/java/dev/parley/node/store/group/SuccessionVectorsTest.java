@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The Java client and the store find the next keys of the vectors that the web client shares. */
+/// The Java client and the store find the next keys of the vectors that the web client shares.
 class SuccessionVectorsTest {
 
   private static final JsonNode VECTORS = read();

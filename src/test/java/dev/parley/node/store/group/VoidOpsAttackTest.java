@@ -38,10 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A peer pushes more ops into a group than fit in memory. They must neither freeze the group nor
- * reach its clients, also in an open network.
- */
+/// A peer pushes more ops into a group than fit in memory. They must neither freeze the group nor
+/// reach its clients, also in an open network.
 @Tag("slow")
 class VoidOpsAttackTest {
 

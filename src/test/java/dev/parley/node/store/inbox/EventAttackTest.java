@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody tries to hear by a stream of events what is not for him, or to make others hear him. */
+/// Somebody tries to hear by a stream of events what is not for him, or to make others hear him.
 class EventAttackTest {
 
   @TempDir Path directory;

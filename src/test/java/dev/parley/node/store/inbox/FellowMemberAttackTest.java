@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 
-/** Strangers who want to pass as fellow members, to hide one, or to make the search expensive. */
+/// Strangers who want to pass as fellow members, to hide one, or to make the search expensive.
 class FellowMemberAttackTest {
 
   private final Address alice = user(1);
@@ -179,7 +179,7 @@ class FellowMemberAttackTest {
     assertThat(comparedKeys(flood)).isLessThan(5 * comparedKeys(flood[0]));
   }
 
-  /** The number of keys that RocksDB compares for a decision. */
+  /// The number of keys that RocksDB compares for a decision.
   private long comparedKeys(Notification... news) {
     RocksDB rocks = inboxes.store.database.rocks();
     try {

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class InboxReadsTest {
 
-  /** What an inbox says of a chat, with the id of its last message. */
+  /// What an inbox says of a chat, with the id of its last message.
   private record Line(
       long place,
       Hash chat,
@@ -249,7 +249,7 @@ class InboxReadsTest {
         row.peerRead() == null ? 0 : row.peerRead().position());
   }
 
-  /** Requests move at most every ten minutes, and those of groups not at all. */
+  /// Requests move at most every ten minutes, and those of groups not at all.
   private static long place(boolean accepted, long activity, long since) {
     long request = Hlc.physicalMs(since == 0 ? activity : since) / 600_000 * 600_000;
     return accepted ? Math.max(activity, since) : Hlc.of(request, 0);

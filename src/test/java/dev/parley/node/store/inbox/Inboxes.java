@@ -20,7 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A store in which users write to each other, for the tests of notifications. */
+/// A store in which users write to each other, for the tests of notifications.
 final class Inboxes implements AutoCloseable {
 
   final TestStore store;
@@ -30,7 +30,7 @@ final class Inboxes implements AutoCloseable {
     store = new TestStore(directory);
   }
 
-  /** The store of a private node. The first group that {@code root} creates is its roster. */
+  /// The store of a private node. The first group that `root` creates is its roster.
   Inboxes(Path directory, Address root) {
     Hash network = Ids.groupChat(root, ChatKind.NETWORK, Bytes.of(new byte[16]));
     store = new TestStore(StoreOptions.at(directory).withNetwork(network), RecordFactory.NOW);
@@ -56,13 +56,13 @@ final class Inboxes implements AutoCloseable {
         RecordFactory.op(author, group, OpType.ADD, member, role, ChatKind.GROUP, store.nowMs));
   }
 
-  /** Marks everything up to this millisecond as read. */
+  /// Marks everything up to this millisecond as read.
   void reads(Address user, Hash chat) {
     store.local(
         ReadMark.of(chat, store.nowMs << 16 | 0xffff, RecordFactory.signed(user, store.nowMs)));
   }
 
-  /** Whether the user's only conversation is accepted. */
+  /// Whether the user's only conversation is accepted.
   boolean isAccepted(Address user) {
     Query.Conversations query = new Query.Conversations(user, InboxFilter.ACCEPTED, 1, null);
     return store.reads.answer(query).conversations().getFirst().accepted();

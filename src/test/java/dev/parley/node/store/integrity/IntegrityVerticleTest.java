@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node finds out about its own files while it runs. */
+/// What a node finds out about its own files while it runs.
 @ExtendWith(VertxExtension.class)
 @OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
 @ExpectedErrors("is damaged")

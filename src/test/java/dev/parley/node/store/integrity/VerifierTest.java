@@ -196,7 +196,7 @@ class VerifierTest {
     return rows;
   }
 
-  /** With another bit, a byte more, a byte less, and hardly anything left. */
+  /// With another bit, a byte more, a byte less, and hardly anything left.
   private List<byte[]> alterations(byte[] bytes) {
     List<byte[]> altered = new ArrayList<>();
     altered.add(Arrays.copyOf(bytes, bytes.length + 1));

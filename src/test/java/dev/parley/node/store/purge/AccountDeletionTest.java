@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which records an account deletion covers, and how it is cancelled. */
+/// Which records an account deletion covers, and how it is cancelled.
 @Tag("slow")
 class AccountDeletionTest {
 
@@ -74,7 +74,7 @@ class AccountDeletionTest {
     return leave(BEN, Consent.leaveTerms(ID, BEN, next));
   }
 
-  /** Returns a link that replaces Ben, and the next key's join by it. */
+  /// Returns a link that replaces Ben, and the next key's join by it.
   private List<MemberOp> replaceBen(Terms consent) {
     MemberOp link = link(Terms.NONE.with(Term.REPLACES, BEN));
     return List.of(

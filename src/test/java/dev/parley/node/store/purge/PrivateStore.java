@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The store of a private node, with a root key, the admin Ada and the members Ben and Cleo. */
+/// The store of a private node, with a root key, the admin Ada and the members Ben and Cleo.
 final class PrivateStore implements AutoCloseable {
 
   static final Address ROOT = user(100);
@@ -77,7 +77,7 @@ final class PrivateStore implements AutoCloseable {
     return ++nowMs;
   }
 
-  /** An op of the roster that is after all others. */
+  /// An op of the roster that is after all others.
   MemberOp op(Address author, OpType type, Address target, Role role, Terms terms) {
     return op(author, type, target, role, terms, store.heads(ID));
   }
@@ -105,13 +105,13 @@ final class PrivateStore implements AutoCloseable {
     return op(ADA, OpType.PURGE, ADA, Role.MEMBER, terms);
   }
 
-  /** Ada purges, and the store does all that follows from it. */
+  /// Ada purges, and the store does all that follows from it.
   void purge(Terms terms) {
     receive(purgeOp(terms));
     finish();
   }
 
-  /** The root key removes Ada, and makes all her ops void. */
+  /// The root key removes Ada, and makes all her ops void.
   void undoAda() {
     receive(op(ROOT, OpType.REMOVE, ADA, Role.MEMBER, Terms.NONE, List.of(adaAdded.key())));
   }
@@ -122,7 +122,7 @@ final class PrivateStore implements AutoCloseable {
     }
   }
 
-  /** A record from a peer, which must be stored. */
+  /// A record from a peer, which must be stored.
   <R extends SignedRecord> R receive(R record) {
     assertThat(offer(record).status()).isEqualTo(Outcome.Status.STORED);
     return record;
@@ -136,7 +136,7 @@ final class PrivateStore implements AutoCloseable {
     return record.withHlc(Hlc.of(record.signed().originTs(), 0));
   }
 
-  /** Those of the records that the store serves to peers. */
+  /// Those of the records that the store serves to peers.
   List<SignedRecord> served(SignedRecord... records) {
     return Stream.of(records)
         .filter(record -> {
@@ -155,7 +155,7 @@ final class PrivateStore implements AutoCloseable {
     return names == null ? List.of() : Stream.of(names).sorted().map(undo::resolve).toList();
   }
 
-  /** Closes the store, which must be consistent. */
+  /// Closes the store, which must be consistent.
   @Override
   public void close() {
     if (store != null) {

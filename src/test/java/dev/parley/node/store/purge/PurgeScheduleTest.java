@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Purges in a store with its verticles. */
+/// Purges in a store with its verticles.
 @ExpectedErrors("the disk is nearly full")
 class PurgeScheduleTest {
 
@@ -82,7 +82,7 @@ class PurgeScheduleTest {
     return vertx.eventBus().request(addresses.writer(), submission);
   }
 
-  /** Random, so that compression leaves it as it is. */
+  /// Random, so that compression leaves it as it is.
   private String secret() {
     return random
         .ints(40, '0', 'z')

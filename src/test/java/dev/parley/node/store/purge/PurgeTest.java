@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What each kind of purge takes, and what it leaves. */
+/// What each kind of purge takes, and what it leaves.
 @Tag("slow")
 class PurgeTest {
 

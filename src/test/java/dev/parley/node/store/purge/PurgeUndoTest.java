@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The copies of purged records, and how they come back. */
+/// The copies of purged records, and how they come back.
 @Tag("slow")
 class PurgeUndoTest {
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A purge takes the records of files, frees their quota, and can be undone. */
+/// A purge takes the records of files, frees their quota, and can be undone.
 class PurgedFileRecordsTest {
 
   @TempDir Path directory;

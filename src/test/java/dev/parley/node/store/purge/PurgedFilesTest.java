@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The bytes of purged files are kept as long as the copies of their records. */
+/// The bytes of purged files are kept as long as the copies of their records.
 class PurgedFilesTest {
 
   private static final Terms OF_BEN = Terms.NONE.with(Term.AUTHORS, BEN);

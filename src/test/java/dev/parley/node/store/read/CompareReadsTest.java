@@ -78,7 +78,7 @@ class CompareReadsTest {
     }
   }
 
-  /** All chats of all users, in small pages, from random times and cursors. */
+  /// All chats of all users, in small pages, from random times and cursors.
   private static List<Query.Messages> chats(Random random) {
     List<Query.Messages> chats = new ArrayList<>();
     for (int number = 0; number < 5; number++) {

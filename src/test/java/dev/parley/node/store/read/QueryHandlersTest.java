@@ -45,7 +45,7 @@ class QueryHandlersTest {
         .isSubsetOf(withCodec);
   }
 
-  /** Returns the type argument of a query, without its own arguments. */
+  /// Returns the type argument of a query, without its own arguments.
   private static Stream<Class<?>> replyTypesOf(Type type) {
     if (type instanceof ParameterizedType query && query.getRawType() == Query.class) {
       Type reply = query.getActualTypeArguments()[0];

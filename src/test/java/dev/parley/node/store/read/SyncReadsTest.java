@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What anti-entropy reads is what the store holds, whichever way it is asked for. */
+/// What anti-entropy reads is what the store holds, whichever way it is asked for.
 @Tag("slow")
 class SyncReadsTest {
 

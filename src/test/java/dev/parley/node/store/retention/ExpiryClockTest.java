@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDBException;
 
-/** A clock that jumped must not delete anything, and a node that was off must go on deleting. */
+/// A clock that jumped must not delete anything, and a node that was off must go on deleting.
 @Tag("slow")
 class ExpiryClockTest {
 
@@ -153,7 +153,7 @@ class ExpiryClockTest {
     assertThat(warnings()).containsExactly(Code.CLOCK_UNCONFIRMED);
   }
 
-  /** Closes the store, and opens it when the clock says that so much time has passed. */
+  /// Closes the store, and opens it when the clock says that so much time has passed.
   private void restart(long offMs) {
     long now = store.nowMs;
     store.close();

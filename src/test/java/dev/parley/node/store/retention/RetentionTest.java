@@ -191,7 +191,7 @@ class RetentionTest {
     }
   }
 
-  /** Many messages of few chats on few stamps, most of them from before the cutoff. */
+  /// Many messages of few chats on few stamps, most of them from before the cutoff.
   private List<Message> crowd() {
     Random random = new Random(3);
     List<Message> messages = new ArrayList<>();
@@ -208,7 +208,7 @@ class RetentionTest {
     return messages;
   }
 
-  /** All rows but those of accepted chats, which stay for good. */
+  /// All rows but those of accepted chats, which stay for good.
   private Set<String> rowsButAccepted() {
     Set<String> rows = new HashSet<>(store.dump().keySet());
     for (Address user : List.of(alice, bob, carol)) {

@@ -53,7 +53,7 @@ class ConvergenceTest {
     }
   }
 
-  /** Leaves out the order in which ops are listed, and which missing op is awaited first. */
+  /// Leaves out the order in which ops are listed, and which missing op is awaited first.
   private static Map<String, String> sameEverywhere(Map<String, String> dump) {
     List<Byte> byArrival =
         List.of(GroupKeys.LISTED, GroupKeys.LAST_LISTED, GroupKeys.WAITING, GroupKeys.BLOCKED);

@@ -179,7 +179,7 @@ class DeferredMessagesTest {
     store.apply(messages, Source.SKIPPED);
   }
 
-  /** The messages that a stream of committed messages finds after the ones that it has skipped. */
+  /// The messages that a stream of committed messages finds after the ones that it has skipped.
   private List<Hash> loggedSinceTheSkip() {
     List<Arrival> arrivals = new ArrayList<>();
     ArrivalLog.after(store.database, logged, Integer.MAX_VALUE, arrivals::add);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rows that follow from a group's ops, one op after the other, beside a replay of all. */
+/// The rows that follow from a group's ops, one op after the other, beside a replay of all.
 @Tag("slow")
 class GroupRowsTest {
 
@@ -84,7 +84,7 @@ class GroupRowsTest {
         .toList();
   }
 
-  /** The ops that clients get lead to the same state as all ops do. */
+  /// The ops that clients get lead to the same state as all ops do.
   private void assertListsEnough(GroupWorld world) {
     GroupRows rows = new GroupRows(store.database);
     List<MemberOp> listed =

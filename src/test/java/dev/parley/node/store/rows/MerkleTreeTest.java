@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** The store's digests are those that the protocol defines, whatever was saved and when. */
+/// The store's digests are those that the protocol defines, whatever was saved and when.
 @Tag("slow")
 class MerkleTreeTest {
 
@@ -57,7 +57,7 @@ class MerkleTreeTest {
     assertDigests(List.of(Range.ALL));
   }
 
-  /** With a spread of one millisecond all records have the same timestamp. */
+  /// With a spread of one millisecond all records have the same timestamp.
   @ParameterizedTest
   @ValueSource(longs = {1, 1_000, 20 * Hlc.DAY_MS})
   void any_range_has_the_digest_of_its_records_between_and_after_saves(long spreadMs) {

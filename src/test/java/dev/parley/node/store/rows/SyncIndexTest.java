@@ -31,7 +31,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.slf4j.LoggerFactory;
 
-/** Trees and counts are saved, replayed at the start, and rebuilt if their copy is unusable. */
+/// Trees and counts are saved, replayed at the start, and rebuilt if their copy is unusable.
 @Tag("slow")
 @OwnJvm("it reads the log, and opens copies of a crashed database")
 @ExpectedErrors("is damaged")
@@ -45,7 +45,7 @@ class SyncIndexTest {
   private TestStore store;
   private int written;
 
-  /** What a node would tell its peers. */
+  /// What a node would tell its peers.
   private record Told(List<Bytes> roots, long records, List<RangeDigest> digests) {}
 
   @BeforeEach

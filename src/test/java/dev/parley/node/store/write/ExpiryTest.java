@@ -45,7 +45,7 @@ import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** What expiry costs, and that its disk space comes back. */
+/// What expiry costs, and that its disk space comes back.
 @OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
 @ExpectedErrors("is damaged")
 class ExpiryTest {
@@ -380,14 +380,14 @@ class ExpiryTest {
     return store.counts.of(Domain.MESSAGES);
   }
 
-  /** The size of tables and logs. */
+  /// The size of tables and logs.
   private long bytesOnDisk() {
     return DamagedFiles.files(store.options.directory(), "\\d+\\.(sst|log)").stream()
         .mapToLong(file -> file.toFile().length())
         .sum();
   }
 
-  /** How many deleted rows RocksDB passes during the work. */
+  /// How many deleted rows RocksDB passes during the work.
   private long skippedRows(Callable<?> work) throws Exception {
     RocksDB rocks = store.database.rocks();
     try {
@@ -406,7 +406,7 @@ class ExpiryTest {
         .allMatch(outcome -> outcome.status() == Status.STORED);
   }
 
-  /** One message in each millisecond, to the dialogs in turn. */
+  /// One message in each millisecond, to the dialogs in turn.
   private Message[] messages(int count, int dialogs, long fromMs, int bytes) {
     return IntStream.range(0, count)
         .mapToObj(i -> message(i % dialogs, fromMs + i, bytes))

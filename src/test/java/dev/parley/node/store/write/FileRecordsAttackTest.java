@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
 
-/** A member of a private network signs records of files that are meant to do harm. */
+/// A member of a private network signs records of files that are meant to do harm.
 @Tag("slow")
 class FileRecordsAttackTest {
 

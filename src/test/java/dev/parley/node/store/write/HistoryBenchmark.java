@@ -26,10 +26,8 @@ import java.util.Random;
 import java.util.function.LongUnaryOperator;
 import org.rocksdb.RocksDBException;
 
-/**
- * Prints the CPU time of new messages, late messages, pages and expiry in a store with four days of
- * history. Its arguments are the numbers of messages and of dialogs.
- */
+/// Prints the CPU time of new messages, late messages, pages and expiry in a store with four days
+/// of history. Its arguments are the numbers of messages and of dialogs.
 final class HistoryBenchmark {
 
   private static final int DAYS = 4;
@@ -43,7 +41,7 @@ final class HistoryBenchmark {
   private final int dialogs;
   private final Random random = new Random(1);
 
-  /** The CPU time of this thread in the store, without the time to make messages. */
+  /// The CPU time of this thread in the store, without the time to make messages.
   private long nanos;
 
   private HistoryBenchmark(TestStore store, int dialogs) {
@@ -94,7 +92,7 @@ final class HistoryBenchmark {
     }
   }
 
-  /** As large as a short encrypted text. */
+  /// As large as a short encrypted text.
   private Message message(long ms) {
     int dialog = random.nextInt(dialogs);
     byte[] control = new byte[196];
@@ -120,7 +118,7 @@ final class HistoryBenchmark {
     print("page", pages);
   }
 
-  /** Expires the first day. Writing a new day takes turns with it, to meet the same machine. */
+  /// Expires the first day. Writing a new day takes turns with it, to meet the same machine.
   private void replaceDay(int count) throws RocksDBException {
     long dayMs = FIRST_MS + Hlc.DAY_MS + store.options.retention().toMillis();
     store.nowMs = dayMs + Hlc.DAY_MS - 1;

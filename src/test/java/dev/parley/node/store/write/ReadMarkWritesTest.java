@@ -153,14 +153,14 @@ class ReadMarkWritesTest {
     assertThat(store.verify()).isEmpty();
   }
 
-  /** Databases from before the rule do not say what time it was. */
+  /// Databases from before the rule do not say what time it was.
   private void forgetTime() throws RocksDBException {
     try (Database database = Database.open(StoreOptions.at(directory), Column.LAYOUT)) {
       database.rocks().delete("clock".getBytes(StandardCharsets.US_ASCII));
     }
   }
 
-  /** Writes a record past all rules, as it was before there were any. */
+  /// Writes a record past all rules, as it was before there were any.
   private void keep(ReadMark mark) {
     byte[] encoded = RecordCodec.encode(mark);
     byte[] keyPrefix = Keys.readMark(mark.author(), mark.chat());

@@ -329,13 +329,13 @@ class WriterVerticleTest {
     assertThat(store.verify()).isEmpty();
   }
 
-  /** Makes the rules throw for a message, by an index row that they cannot parse. */
+  /// Makes the rules throw for a message, by an index row that they cannot parse.
   private Message breakRulesFor(Message message) {
     store.damage(Column.SEEN_MSG, message.key().view(), new byte[] {1});
     return message;
   }
 
-  /** Makes the storage fail when it looks a message up. */
+  /// Makes the storage fail when it looks a message up.
   private void corruptTableOf(Message message) throws RocksDBException {
     breakRulesFor(message);
     store.database.flush();
@@ -357,7 +357,7 @@ class WriterVerticleTest {
     return new RunningStore(vertx, store, options, 0);
   }
 
-  /** What was announced up to {@code last}, which must be among it. */
+  /// What was announced up to `last`, which must be among it.
   private List<SignedRecord> announced(RunningStore running, SignedRecord last) {
     while (running.committed.stream().noneMatch(record -> record.key().equals(last.key()))) {
       // The announcement is on its way; a turn of the event loop brings it nearer.

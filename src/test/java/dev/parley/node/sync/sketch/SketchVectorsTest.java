@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Vectors for the coded symbols, made by another implementation. */
+/// Vectors for the coded symbols, made by another implementation.
 class SketchVectorsTest {
 
   private static final Path VECTORS = Path.of("src/test/resources/vectors/sync-v2.json");

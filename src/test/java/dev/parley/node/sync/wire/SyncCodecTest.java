@@ -44,7 +44,7 @@ public class SyncCodecTest {
         new SyncRequest.Cutoff(Domain.FILES));
   }
 
-  /** An answer to each of the requests, and an error. */
+  /// An answer to each of the requests, and an error.
   static List<Arguments> answers() {
     List<SyncResponse> answers =
         List.of(
@@ -62,7 +62,7 @@ public class SyncCodecTest {
         .toList();
   }
 
-  /** Decodes an answer as that to the request that it names. */
+  /// Decodes an answer as that to the request that it names.
   public static SyncResponse decodeAnswer(byte[] encoded) {
     String name = SyncCodec.requestName(encoded);
     SyncRequest<?> named =

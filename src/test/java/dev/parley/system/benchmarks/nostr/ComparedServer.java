@@ -2,10 +2,8 @@ package dev.parley.system.benchmarks.nostr;
 
 import io.vertx.core.Future;
 
-/**
- * A server under the benchmark's load. Requests are signed in advance, so that signing takes no CPU
- * time from the server. Each fails unless the server has done all that it asks for.
- */
+/// A server under the benchmark's load. Requests are signed in advance, so that signing takes no
+/// CPU time from the server. Each fails unless the server has done all that it asks for.
 interface ComparedServer {
 
   int CHATS = 1_000;
@@ -13,27 +11,27 @@ interface ComparedServer {
   int PAGE = 50;
   int LISTENERS = 1_000;
 
-  /** A signed request. A connection carries one at a time. */
+  /// A signed request. A connection carries one at a time.
   interface Request {
     Future<?> send(int connection);
   }
 
-  /** The connections of all listeners. */
+  /// The connections of all listeners.
   interface Listeners {
     Future<?> close();
   }
 
   long pid();
 
-  /** Signs a text for one of the chats. The request completes when the server has stored it. */
+  /// Signs a text for one of the chats. The request completes when the server has stored it.
   Request send(int chat, String text);
 
-  /** Prepares a read of the latest page of a chat. */
+  /// Prepares a read of the latest page of a chat.
   Request read(int chat);
 
-  /** Signs a text for all listeners. */
+  /// Signs a text for all listeners.
   Request broadcast(String text);
 
-  /** Connects the listeners, and returns when all are ready for broadcasts. */
+  /// Connects the listeners, and returns when all are ready for broadcasts.
   Listeners listen(Runnable onDelivery);
 }

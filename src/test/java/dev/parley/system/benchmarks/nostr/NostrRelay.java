@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.web3j.crypto.Hash;
 
-/** A client of a relay that speaks NIP-01. A chat is the notes that share a {@code t} tag. */
+/// A client of a relay that speaks NIP-01. A chat is the notes that share a `t` tag.
 final class NostrRelay implements ComparedServer {
 
   private static final int NOTE = 1;
@@ -36,7 +36,7 @@ final class NostrRelay implements ComparedServer {
   private final List<Author> authors = Stream.generate(Author::random).limit(CHATS).toList();
   private final List<Connection> connections;
 
-  /** Keeps the chats of this run apart from whatever the relay has stored before. */
+  /// Keeps the chats of this run apart from whatever the relay has stored before.
   private final String run = UUID.randomUUID().toString().substring(0, 8);
 
   NostrRelay(Vertx vertx, URI url, long pid) {
@@ -129,7 +129,7 @@ final class NostrRelay implements ComparedServer {
     }
   }
 
-  /** A WebSocket with at most one request in flight. */
+  /// A WebSocket with at most one request in flight.
   private static final class Connection {
 
     private final WebSocket socket;
@@ -144,7 +144,7 @@ final class NostrRelay implements ComparedServer {
       socket.closeHandler(_ -> fail("the connection was closed"));
     }
 
-    /** Completes with the number of notes that came before the end of the response. */
+    /// Completes with the number of notes that came before the end of the response.
     synchronized Future<Integer> request(String frame) {
       response = Promise.promise();
       notes = 0;

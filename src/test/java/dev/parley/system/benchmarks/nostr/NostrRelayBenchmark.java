@@ -20,11 +20,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/**
- * Compares a new node with a Nostr relay on the same Linux machine, in alternating rounds, and
- * prints a Markdown table. Arguments: the relay's URL, its process id, and optionally the number of
- * rounds. The relay should be empty, and must accept 1 200 connections without rate limits.
- */
+/// Compares a new node with a Nostr relay on the same Linux machine, in alternating rounds, and
+/// prints a Markdown table. Arguments: the relay's URL, its process id, and optionally the number
+/// of rounds. The relay should be empty, and must accept 1 200 connections without rate limits.
 final class NostrRelayBenchmark {
 
   private static final int WARM_UP_ROUNDS = 2;
@@ -37,7 +35,7 @@ final class NostrRelayBenchmark {
   private static final List<Step> STEPS =
       List.of(Workload::sends, Workload::reads, Workload::deliveries);
 
-  /** The samples of one figure. Those with the same index are from the same round. */
+  /// The samples of one figure. Those with the same index are from the same round.
   private record Row(List<Double> node, List<Double> relay) {}
 
   private final Map<String, Row> rows = new LinkedHashMap<>();

@@ -41,7 +41,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** An open node without rate limits, and a client of it. A chat is a dialog. */
+/// An open node without rate limits, and a client of it. A chat is a dialog.
 final class ParleyNode implements ComparedServer {
 
   private static final Pattern MESSAGE = Pattern.compile("\"sig\":", Pattern.LITERAL);
@@ -123,7 +123,7 @@ final class ParleyNode implements ComparedServer {
     return streams::close;
   }
 
-  /** Completes when the stream is ready. */
+  /// Completes when the stream is ready.
   private static Future<Void> follow(HttpClientResponse stream, Runnable onDelivery) {
     Promise<Void> ready = Promise.promise();
     RecordParser.newDelimited("\n\n", stream)

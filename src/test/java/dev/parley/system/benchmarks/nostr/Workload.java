@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
-/** The load that both servers get. Each step returns its figures by their names. */
+/// The load that both servers get. Each step returns its figures by their names.
 final class Workload {
 
   private static final int SENDS = 30_000;
@@ -37,12 +37,12 @@ final class Workload {
   private static final int BROADCASTS = 60;
   private static final int TEXT_BYTES = 256;
 
-  /** A pause before each broadcast, so that no server can deliver two of them in one write. */
+  /// A pause before each broadcast, so that no server can deliver two of them in one write.
   private static final int BROADCAST_PAUSE_MS = 20;
 
   private Workload() {}
 
-  /** Stores a full page in each chat. */
+  /// Stores a full page in each chat.
   static void fill(ComparedServer server) {
     for (int stored = 0; stored < CHATS * ComparedServer.PAGE; stored += SENDS) {
       sends(server);
@@ -57,7 +57,7 @@ final class Workload {
     return closedLoop(server, "read", READS, index -> server.read(index % CHATS));
   }
 
-  /** Sends each broadcast when all listeners have the previous one. */
+  /// Sends each broadcast when all listeners have the previous one.
   static Map<String, Double> deliveries(ComparedServer server) throws InterruptedException {
     Semaphore delivered = new Semaphore(0);
     AtomicLong sentNanos = new AtomicLong();
@@ -85,7 +85,7 @@ final class Workload {
     return figures;
   }
 
-  /** The resident memory, and the part of it that the kernel cannot reclaim without swap. */
+  /// The resident memory, and the part of it that the kernel cannot reclaim without swap.
   static Map<String, Double> memory(long pid, String when) throws IOException {
     List<String> status = Files.readAllLines(Path.of("/proc/" + pid + "/status"));
     Map<String, Double> figures = new LinkedHashMap<>();

@@ -25,18 +25,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Stores each message, then delivers it to connected recipients, and reads the history. Messages of
- * one socket are stored in parallel and answered in order.
- */
+/// Stores each message, then delivers it to connected recipients, and reads the history. Messages
+/// of one socket are stored in parallel and answered in order.
 final class L2psDelivery {
 
   private static final Logger LOG = LoggerFactory.getLogger(L2psDelivery.class);
 
-  /** The maximum number of in-flight writes per socket. */
+  /// The maximum number of in-flight writes per socket.
   private static final int MAX_POSTING = 128;
 
-  /** The limit on in-flight writes of all sockets, beyond which each socket may have only one. */
+  /// The limit on in-flight writes of all sockets, beyond which each socket may have only one.
   private static final int MANY_POSTING = 8_192;
 
   private static final int MAX_CIPHERTEXT = 131_072;
@@ -46,7 +44,7 @@ final class L2psDelivery {
 
   private static final long RETRY_MS = 10_000;
 
-  /** The cost of a history page in the rate limit, in messages. */
+  /// The cost of a history page in the rate limit, in messages.
   private static final int COST = 8;
 
   private final MailClient mail;
@@ -64,7 +62,7 @@ final class L2psDelivery {
     this.offlineLimit = offlineLimit;
   }
 
-  /** A message that is being stored and delivered. */
+  /// A message that is being stored and delivered.
   private record Mailing(
       L2psSession sender,
       Room room,
@@ -143,7 +141,7 @@ final class L2psDelivery {
     }
   }
 
-  /** Whether a JSON value is a non-empty string. */
+  /// Whether a JSON value is a non-empty string.
   static boolean isText(Json member) {
     return member.isText() && member.isTruthy();
   }
@@ -183,7 +181,7 @@ final class L2psDelivery {
     };
   }
 
-  /** Completes the send of a message that was stored in the offline queue. */
+  /// Completes the send of a message that was stored in the offline queue.
   private Future<Void> kept(Mailing mailing, PostResult posted) {
     Member recipient = mailing.room().member(mailing.letter().to());
     if (recipient != null) {
@@ -193,7 +191,7 @@ final class L2psDelivery {
     return Future.succeededFuture();
   }
 
-  /** Delivers a stored message whose recipient was connected when it arrived. */
+  /// Delivers a stored message whose recipient was connected when it arrived.
   private Future<Void> deliver(Mailing mailing, PostResult posted) {
     Letter letter = mailing.letter();
     Member recipient = mailing.room().member(letter.to());
@@ -215,7 +213,7 @@ final class L2psDelivery {
     return mailing.room().order.move(letter.to(), mail.enqueue(letter, posted));
   }
 
-  /** Queues a message whose recipient disconnected before confirming it. */
+  /// Queues a message whose recipient disconnected before confirming it.
   private void deliverLater(Mailing mailing, PostResult posted) {
     toQueue(mailing, posted)
         .onSuccess(_ -> {

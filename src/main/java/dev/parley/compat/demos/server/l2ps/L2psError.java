@@ -1,6 +1,6 @@
 package dev.parley.compat.demos.server.l2ps;
 
-/** An error response of the protocol. */
+/// An error response of the protocol.
 final class L2psError extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -35,7 +35,7 @@ final class L2psError extends RuntimeException {
     this.retryAfterMs = retryAfterMs;
   }
 
-  /** The delay before a retry; 0 if a retry is useless. */
+  /// The delay before a retry; 0 if a retry is useless.
   long retryAfterMs() {
     return retryAfterMs;
   }

@@ -16,14 +16,14 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Registers clients in networks. */
+/// Registers clients in networks.
 final class L2psRegistration {
 
   private static final Logger LOG = LoggerFactory.getLogger(L2psRegistration.class);
 
   private static final int NORMAL = 1000;
 
-  /** The cost of a registration in the rate limit, in messages. */
+  /// The cost of a registration in the rate limit, in messages.
   private static final int COST = 20;
 
   private static final int NOTIFIED_PER_TOKEN = 8;
@@ -70,10 +70,8 @@ final class L2psRegistration {
         .onSuccess(_ -> welcome(session, request, room, address, acknowledges));
   }
 
-  /**
-   * Returns the texts that a registration may sign: the current form, and a legacy one without the
-   * network.
-   */
+  /// Returns the texts that a registration may sign: the current form, and a legacy one without the
+  /// network.
   private static List<String> texts(Request request, Room room, String key) {
     String signed = key + ":" + request.timestampText();
     return List.of("register:" + room.network().uid() + ":" + signed, "register:" + signed);

@@ -10,12 +10,11 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Encodes the frames of the server: responses with the id of their request, and unsolicited frames.
- */
+/// Encodes the frames of the server: responses with the id of their request, and unsolicited
+/// frames.
 final class L2psReplies {
 
-  /** The size of a frame without its payload. */
+  /// The size of a frame without its payload.
   private static final int FRAME = 192;
 
   private static final int ADDRESS = 68;
@@ -75,11 +74,9 @@ final class L2psReplies {
         });
   }
 
-  /**
-   * Encodes the response to a send.
-   *
-   * @param duplicate whether the same message was sent before
-   */
+  /// Encodes the response to a send.
+  ///
+  /// @param duplicate whether the same message was sent before
   byte[] accepted(@Nullable Bytes requestId, String hash, boolean isQueued, boolean duplicate) {
     return frame(
         isQueued ? "message_queued" : "message_sent",
@@ -122,11 +119,9 @@ final class L2psReplies {
         .end();
   }
 
-  /**
-   * Encodes a message for its recipient, live or from the offline queue.
-   *
-   * @param ackId the id for the client's acknowledgement
-   */
+  /// Encodes a message for its recipient, live or from the offline queue.
+  ///
+  /// @param ackId the id for the client's acknowledgement
   byte[] message(
       String from, Bytes encrypted, String hash, boolean offline, @Nullable String ackId) {
     return frame(

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles the requests of L2PS clients. */
+/// Handles the requests of L2PS clients.
 final class L2psServer implements SocketHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(L2psServer.class);
@@ -52,7 +52,7 @@ final class L2psServer implements SocketHandler {
     return letters;
   }
 
-  /** The approximate number of connected addresses. Thread-safe. */
+  /// The approximate number of connected addresses. Thread-safe.
   int present() {
     return rooms.values().stream().mapToInt(room -> room.addresses().size()).sum();
   }
@@ -127,7 +127,7 @@ final class L2psServer implements SocketHandler {
     return Future.succeededFuture();
   }
 
-  /** Responds to a request after the replies to the client's earlier messages. */
+  /// Responds to a request after the replies to the client's earlier messages.
   private Handled inOrder(
       L2psSession session, @Nullable Bytes requestId, Supplier<Future<Void>> answer) {
     Future<Void> answered = session.turns.behind(answer);

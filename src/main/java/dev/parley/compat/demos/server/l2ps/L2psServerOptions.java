@@ -7,17 +7,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Options of the L2PS server. Start from {@link #DEFAULT}.
- *
- * @param sockets the listen address and the limits for clients
- * @param networks the networks that exist
- * @param newestWins whether a registration closes the other sockets of its address, as in the
- *     reference; otherwise all of them get its messages
- * @param offlineLimit how many messages of one sender may be queued for offline recipients, 200
- * @param registrationsPerMinute how many registrations may come from one IP address in a minute,
- *     30; 0 for any number
- */
+/// Options of the L2PS server. Start from [#DEFAULT].
+///
+/// @param sockets the listen address and the limits for clients
+/// @param networks the networks that exist
+/// @param newestWins whether a registration closes the other sockets of its address, as in the
+///   reference; otherwise all of them get its messages
+/// @param offlineLimit how many messages of one sender may be queued for offline recipients, 200
+/// @param registrationsPerMinute how many registrations may come from one IP address in a minute,
+///   30; 0 for any number
 public record L2psServerOptions(
     SocketOptions sockets,
     List<Network> networks,
@@ -36,12 +34,10 @@ public record L2psServerOptions(
           200,
           30);
 
-  /**
-   * A network whose members may write to each other.
-   *
-   * @param uid letters, digits, {@code _} and {@code -}
-   * @param members addresses in hex; an empty set allows everybody
-   */
+  /// A network whose members may write to each other.
+  ///
+  /// @param uid letters, digits, `_` and `-`
+  /// @param members addresses in hex; an empty set allows everybody
   public record Network(String uid, Set<String> members) {
 
     private static final Pattern UID = Pattern.compile("[A-Za-z0-9_-]{1,128}");

@@ -7,7 +7,7 @@ import dev.parley.compat.demos.server.Socket;
 import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a connection: its identity and its pending messages. */
+/// The state of a connection: its identity and its pending messages.
 final class L2psSession {
 
   private final Socket socket;
@@ -16,7 +16,7 @@ final class L2psSession {
   private @Nullable Room room;
   private @Nullable Member member;
 
-  /** The pending replies to the client's messages that are still being stored. */
+  /// The pending replies to the client's messages that are still being stored.
   final OrderedReplies turns = new OrderedReplies();
 
   L2psSession(Vertx vertx, Socket socket) {
@@ -45,7 +45,7 @@ final class L2psSession {
     return member;
   }
 
-  /** Sets the connection's registration, or clears it with nulls. */
+  /// Sets the connection's registration, or clears it with nulls.
   void setRegistration(@Nullable Member newMember, @Nullable Room newRoom) {
     member = newMember;
     room = newRoom;

@@ -9,7 +9,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.WorkerExecutor;
 
-/** Runs the L2PS server. */
+/// Runs the L2PS server.
 public final class L2psVerticle extends DemosVerticle {
 
   private static final PlainAnswer PLAIN = new PlainAnswer(426, "WebSocket upgrade required");

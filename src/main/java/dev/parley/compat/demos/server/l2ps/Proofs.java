@@ -17,17 +17,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/**
- * Authenticates clients by signed proofs. Unlike the original Demos server, it has replay
- * protection: a proof must be recent, and a registration proof is single-use. Used proofs are
- * persisted for a few minutes.
- */
+/// Authenticates clients by signed proofs. Unlike the original Demos server, it has replay
+/// protection: a proof must be recent, and a registration proof is single-use. Used proofs are
+/// persisted for a few minutes.
 final class Proofs {
 
-  /** The size of the replay cache per address. Proofs older than all cached ones are rejected. */
+  /// The size of the replay cache per address. Proofs older than all cached ones are rejected.
   private static final int REMEMBERED = 16;
 
-  /** The maximum clock skew between a proof's timestamp and the server. */
+  /// The maximum clock skew between a proof's timestamp and the server.
   private static final long WINDOW_MS = 300_000;
 
   private static final int KEY_DIGITS = 64;
@@ -43,11 +41,9 @@ final class Proofs {
     this.workers = workers;
   }
 
-  /**
-   * Verifies that one of these texts was signed; fails with the error response.
-   *
-   * @param address the key, as {@link PeerKey} writes it
-   */
+  /// Verifies that one of these texts was signed; fails with the error response.
+  ///
+  /// @param address the key, as [PeerKey] writes it
   Future<Void> signed(String address, List<String> texts, String proof) {
     if (address.length() != KEY_DIGITS) {
       return Future.failedFuture(
@@ -69,7 +65,7 @@ final class Proofs {
             ProofAlgorithm.ED25519.verify(key, text.getBytes(StandardCharsets.UTF_8), signature));
   }
 
-  /** Decodes hex; ignores an odd digit at the end, and returns no bytes for invalid hex. */
+  /// Decodes hex; ignores an odd digit at the end, and returns no bytes for invalid hex.
   private static byte[] bytes(String hex) {
     int digits = hex.length() / 2 * 2;
     boolean isHex = hex.chars().limit(digits).allMatch(HexFormat::isHexDigit);
@@ -81,7 +77,7 @@ final class Proofs {
     return ms >= 0 && Math.abs(clock.millis() - ms) <= WINDOW_MS;
   }
 
-  /** Rejects a replayed proof, and records a new one as used. */
+  /// Rejects a replayed proof, and records a new one as used.
   Future<Void> firstUse(String realm, String address, Request request) {
     String turn = realm + '/' + address;
     Future<?> before = turns.getOrDefault(turn, Future.succeededFuture());
@@ -108,7 +104,7 @@ final class Proofs {
     return mail.setValue(realm, address, write(used));
   }
 
-  /** Loads the timestamps of used proofs, and drops those that have expired anyway. */
+  /// Loads the timestamps of used proofs, and drops those that have expired anyway.
   private void read(Bytes bytes, TreeSet<Long> used) {
     long oldest = clock.millis() - WINDOW_MS;
     ByteBuffer times = ByteBuffer.wrap(bytes.view());

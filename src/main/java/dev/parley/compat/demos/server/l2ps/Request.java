@@ -9,22 +9,18 @@ import java.math.BigDecimal;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request of a client.
- *
- * @param id the request's id, JSON as it was sent. The response repeats it, since the common client
- *     recognises responses by it
- */
+/// A request of a client.
+///
+/// @param id the request's id, JSON as it was sent. The response repeats it, since the common
+///   client recognises responses by it
 record Request(Json type, Json payload, Json timestamp, @Nullable Bytes id) {
 
   private static final int MAX_ID_BYTES = 512;
   private static final Pattern TIME = Pattern.compile("[0-9]{1,15}");
 
-  /**
-   * Reads a message.
-   *
-   * @throws L2psError if it is not JSON
-   */
+  /// Reads a message.
+  ///
+  /// @throws L2psError if it is not JSON
   static Request read(byte[] message) {
     try {
       Json.Members members =
@@ -41,7 +37,7 @@ record Request(Json type, Json payload, Json timestamp, @Nullable Bytes id) {
     }
   }
 
-  /** Returns the request's type; throws if the message is not a well-formed request. */
+  /// Returns the request's type; throws if the message is not a well-formed request.
   String requireType() {
     if (!type.isText() || !type.isTruthy() || !payload.isObject() && !payload.isArray()) {
       throw INVALID_MESSAGE.because("Missing or invalid type/payload");
@@ -57,7 +53,7 @@ record Request(Json type, Json payload, Json timestamp, @Nullable Bytes id) {
     return payload.members(names);
   }
 
-  /** The timestamp as JavaScript prints it. */
+  /// The timestamp as JavaScript prints it.
   String timestampText() {
     if (timestamp.isText()) {
       return timestamp.text();
@@ -72,12 +68,12 @@ record Request(Json type, Json payload, Json timestamp, @Nullable Bytes id) {
     return plain ? new BigDecimal(number + 0.0).toPlainString() : Double.toString(number);
   }
 
-  /** The timestamp in milliseconds; -1 if it is invalid. */
+  /// The timestamp in milliseconds; -1 if it is invalid.
   long timestampMs() {
     return timestamp.isNumber() ? (long) Double.parseDouble(timestamp.source()) : -1;
   }
 
-  /** Parses a page size, from 1 to {@code most}. */
+  /// Parses a page size, from 1 to `most`.
   static int limit(Json value, int otherwise, int most) {
     if (value == Json.ABSENT || value.isNull()) {
       return otherwise;
@@ -88,7 +84,7 @@ record Request(Json type, Json payload, Json timestamp, @Nullable Bytes id) {
     return (int) Math.max(1, Math.min(Double.parseDouble(value.source()), most));
   }
 
-  /** Parses a page's upper time limit from a number or a numeric string; 0 for none. */
+  /// Parses a page's upper time limit from a number or a numeric string; 0 for none.
   static long before(Json value) {
     if (value == Json.ABSENT || value.isNull()) {
       return 0;

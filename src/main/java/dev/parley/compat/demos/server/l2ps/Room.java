@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The connected members of a network. */
+/// The connected members of a network.
 final class Room {
 
   private final Vertx vertx;
@@ -35,7 +35,7 @@ final class Room {
     return network;
   }
 
-  /** The namespace of this network's addresses in the mail store. */
+  /// The namespace of this network's addresses in the mail store.
   String realm() {
     return "l2ps:" + network.uid();
   }
@@ -44,12 +44,12 @@ final class Room {
     return members.get(address);
   }
 
-  /** The addresses of all connected members, in the order of their arrival. */
+  /// The addresses of all connected members, in the order of their arrival.
   Collection<String> addresses() {
     return Collections.unmodifiableSet(members.keySet());
   }
 
-  /** Adds a connection; true if its address is new. */
+  /// Adds a connection; true if its address is new.
   boolean join(L2psSession session, String address) {
     boolean isNew = !members.containsKey(address);
     Member member = members.computeIfAbsent(address, this::newMember);

@@ -7,10 +7,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Broadcasts disconnect notices to all clients. They are batched and sent in slices, so that the
- * fan-out does not block the event loop.
- */
+/// Broadcasts disconnect notices to all clients. They are batched and sent in slices, so that the
+/// fan-out does not block the event loop.
 final class DepartureNotices {
 
   private static final long GATHERED_MS = 20;
@@ -22,9 +20,7 @@ final class DepartureNotices {
   private final Set<String> left = new LinkedHashSet<>();
   private boolean telling;
 
-  /**
-   * @param sessions a live view of all open sessions
-   */
+  /// @param sessions a live view of all open sessions
   DepartureNotices(Vertx vertx, RegisteredClients clients, Collection<SignalingSession> sessions) {
     this.vertx = vertx;
     this.clients = clients;

@@ -1,6 +1,6 @@
 package dev.parley.compat.demos.server.signaling;
 
-/** The types of error frames. */
+/// The types of error frames.
 enum ErrorType {
   INVALID_MESSAGE,
   CLIENT_ID_TAKEN,
@@ -14,7 +14,7 @@ enum ErrorType {
     return new Refused(this, details);
   }
 
-  /** Aborts a request with an error frame. */
+  /// Aborts a request with an error frame.
   static final class Refused extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -3,21 +3,19 @@ package dev.parley.compat.demos.server.signaling;
 import dev.parley.compat.demos.server.Json;
 import org.jspecify.annotations.Nullable;
 
-/** Reads public keys, which clients send as JSON arrays of numbers. */
+/// Reads public keys, which clients send as JSON arrays of numbers.
 final class KeyBytes {
 
   private static final int MOST = 4_096;
 
-  /** The maximum size of a key as JSON. The common Demos client's key has about 4 700 bytes. */
+  /// The maximum size of a key as JSON. The common Demos client's key has about 4 700 bytes.
   private static final int MAX_JSON = 32 * 1024;
 
   private KeyBytes() {}
 
-  /**
-   * Decodes a key.
-   *
-   * @return null if the array is empty, too long, or has anything but integers from 0 to 255
-   */
+  /// Decodes a key.
+  ///
+  /// @return null if the array is empty, too long, or has anything but integers from 0 to 255
   static byte @Nullable [] of(Json array) {
     if (!array.isArray() || array.length() > MAX_JSON) {
       return null;

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The registered clients, in the order of their registration. */
+/// The registered clients, in the order of their registration.
 final class RegisteredClients {
 
   static final class Client {
@@ -16,7 +16,7 @@ final class RegisteredClients {
     private final Bytes publicKey;
     private final SignalingSession session;
 
-    /** Delivers the client's offline queue. It is set at registration. */
+    /// Delivers the client's offline queue. It is set at registration.
     @LateInit QueueDelivery delivery;
 
     Client(String id, Bytes publicKey, SignalingSession session) {
@@ -29,7 +29,7 @@ final class RegisteredClients {
       return id;
     }
 
-    /** Returns the client's public key as raw JSON. */
+    /// Returns the client's public key as raw JSON.
     Bytes publicKey() {
       return publicKey;
     }
@@ -62,12 +62,12 @@ final class RegisteredClients {
     changed();
   }
 
-  /** The number of clients. Thread-safe. */
+  /// The number of clients. Thread-safe.
   int size() {
     return size;
   }
 
-  /** The cached response to {@code discover}. */
+  /// The cached response to `discover`.
   byte[] listed() {
     if (listed == null) {
       listed = ServerFrames.peers(clients.keySet());

@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes the frames of the server. */
+/// Encodes the frames of the server.
 final class ServerFrames {
 
   private static final DateTimeFormatter TIME =
@@ -52,9 +52,7 @@ final class ServerFrames {
             .json(key));
   }
 
-  /**
-   * Encodes the stored key of an offline client, which the original Demos server does not offer.
-   */
+  /// Encodes the stored key of an offline client, which the original Demos server does not offer.
   static byte[] keptPublicKey(String peer, Bytes key) {
     return end(
         frame("public_key_response", 112 + key.length())
@@ -72,11 +70,9 @@ final class ServerFrames {
             .field("fromId", from));
   }
 
-  /**
-   * Encodes a message from the offline queue.
-   *
-   * @param ackId the id for the client's acknowledgement
-   */
+  /// Encodes a message from the offline queue.
+  ///
+  /// @param ackId the id for the client's acknowledgement
   static byte[] message(Bytes content, String from, long sentAt, @Nullable String ackId) {
     JsonWriter text =
         frame("message", 160 + content.length())
@@ -96,7 +92,7 @@ final class ServerFrames {
     return end(withMessageId(text, messageId));
   }
 
-  /** Encodes the send confirmation, which only messages with an id receive. */
+  /// Encodes the send confirmation, which only messages with an id receive.
   static byte[] sent(String target, String messageId, long timeMs) {
     JsonWriter text = frame("message_sent", 160).field("targetId", target);
     return end(withMessageId(text, messageId).field("timestamp", timeMs));

@@ -27,28 +27,24 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Stores each message, then delivers it: at once, or when the recipient returns. Messages of one
- * socket are stored in parallel and answered in order.
- */
+/// Stores each message, then delivers it: at once, or when the recipient returns. Messages of one
+/// socket are stored in parallel and answered in order.
 final class SignalingDelivery {
 
   private static final Logger LOG = LoggerFactory.getLogger(SignalingDelivery.class);
 
-  /** The maximum number of in-flight writes per socket. */
+  /// The maximum number of in-flight writes per socket.
   private static final int MAX_POSTING = 128;
 
-  /** The limit on in-flight writes of all sockets, beyond which each socket may have only one. */
+  /// The limit on in-flight writes of all sockets, beyond which each socket may have only one.
   private static final int MANY_POSTING = 8_192;
 
   private static final int MAX_MESSAGE_ID = 256;
 
   private static final String MISSING = "Missing required message fields";
 
-  /**
-   * The maximum number of live messages queued behind a connected recipient's backlog, beyond the
-   * senders' quotas.
-   */
+  /// The maximum number of live messages queued behind a connected recipient's backlog, beyond the
+  /// senders' quotas.
   private static final int MAX_BEHIND = 500;
 
   private final Vertx vertx;
@@ -76,7 +72,7 @@ final class SignalingDelivery {
     this.replies = replies;
   }
 
-  /** A message that is being stored and delivered. */
+  /// A message that is being stored and delivered.
   private record Mailing(
       SignalingSession sender,
       Letter letter,
@@ -98,10 +94,8 @@ final class SignalingDelivery {
     }
   }
 
-  /**
-   * Reads a new client's offline queue before confirming its registration, so that a client with an
-   * empty queue receives new messages directly.
-   */
+  /// Reads a new client's offline queue before confirming its registration, so that a client with
+  /// an empty queue receives new messages directly.
   Future<Void> welcome(Client client, Runnable registered) {
     client.delivery =
         new QueueDelivery(
@@ -145,10 +139,8 @@ final class SignalingDelivery {
     }
   }
 
-  /**
-   * Whether messages must be queued: the recipient is offline or too slow, or it acknowledges
-   * messages.
-   */
+  /// Whether messages must be queued: the recipient is offline or too slow, or it acknowledges
+  /// messages.
   private static boolean isAway(@Nullable Client target) {
     return target == null
         || target.delivery.late() >= MAX_BEHIND
@@ -195,7 +187,7 @@ final class SignalingDelivery {
     return Future.succeededFuture();
   }
 
-  /** Completes the send of a message that was stored in the offline queue. */
+  /// Completes the send of a message that was stored in the offline queue.
   private Future<Void> kept(Mailing mailing, PostResult posted) {
     Client target = clients.get(mailing.letter().to());
     if (target == null) {
@@ -210,7 +202,7 @@ final class SignalingDelivery {
     return Future.succeededFuture();
   }
 
-  /** Delivers a stored message whose recipient was connected when it arrived. */
+  /// Delivers a stored message whose recipient was connected when it arrived.
   private Future<Void> deliver(Mailing mailing, PostResult posted) {
     Letter letter = mailing.letter();
     Client target = clients.get(letter.to());
@@ -247,7 +239,7 @@ final class SignalingDelivery {
     return order.move(letter.to(), mail.enqueue(letter, posted));
   }
 
-  /** Queues a message whose recipient disconnected before confirming it. */
+  /// Queues a message whose recipient disconnected before confirming it.
   private void deliverLater(Letter letter, PostResult posted) {
     toQueue(letter, posted)
         .onSuccess(_ -> {
@@ -266,10 +258,8 @@ final class SignalingDelivery {
     }
   }
 
-  /**
-   * Replies to a send. Without a message id the reply is delayed, since the common Demos client
-   * would mistake it for the response to its next request.
-   */
+  /// Replies to a send. Without a message id the reply is delayed, since the common Demos client
+  /// would mistake it for the response to its next request.
   private static void answer(Mailing mailing, byte[] frame) {
     SignalingSession sender = mailing.sender();
     mailing
@@ -287,10 +277,8 @@ final class SignalingDelivery {
     answer(mailing, replies.refusal(INTERNAL_ERROR.because(details), mailing.messageId()));
   }
 
-  /**
-   * Reads the message id; only senders with ids get a confirmation, since others don't understand
-   * it.
-   */
+  /// Reads the message id; only senders with ids get a confirmation, since others don't understand
+  /// it.
   private static @Nullable String messageId(Json id) {
     return id.isText() && id.isTruthy() && id.length() <= MAX_MESSAGE_ID ? id.text() : null;
   }

@@ -4,7 +4,7 @@ import java.time.InstantSource;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** Sends error frames to clients. */
+/// Sends error frames to clients.
 final class SignalingErrors {
 
   private final InstantSource clock;
@@ -23,11 +23,9 @@ final class SignalingErrors {
     return ServerFrames.error(refused, messageId, clock.instant());
   }
 
-  /**
-   * Sends the error frame for a failure.
-   *
-   * @param otherwise the text for unexpected failures
-   */
+  /// Sends the error frame for a failure.
+  ///
+  /// @param otherwise the text for unexpected failures
   void refuse(SignalingSession session, Throwable failure, String otherwise) {
     boolean known = failure instanceof ErrorType.Refused;
     refuse(

@@ -23,20 +23,18 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Registers clients. Proofs are verified on worker threads; if two clients want the same id, the
- * first verified one gets it.
- */
+/// Registers clients. Proofs are verified on worker threads; if two clients want the same id, the
+/// first verified one gets it.
 final class SignalingRegistration {
 
   private static final Logger LOG = LoggerFactory.getLogger(SignalingRegistration.class);
 
   private static final long PROOF_MS = 30_000;
 
-  /** The maximum length of a chosen id. A longer one must be the hex of the registering key. */
+  /// The maximum length of a chosen id. A longer one must be the hex of the registering key.
   private static final int MAX_CHOSEN_ID = 256;
 
-  /** The cost of a registration in the rate limit, in messages. */
+  /// The cost of a registration in the rate limit, in messages.
   private static final int COST = 20;
 
   private static final int ED25519_KEY = 32;
@@ -75,7 +73,7 @@ final class SignalingRegistration {
     this.workers = workers;
   }
 
-  /** Registers a client, or fails with the error response. */
+  /// Registers a client, or fails with the error response.
   Future<Client> register(SignalingSession session, Json payload) {
     session.socket().charge(COST);
     Wanted wanted;
@@ -124,7 +122,7 @@ final class SignalingRegistration {
     }
   }
 
-  /** Throws if the connection has already registered. */
+  /// Throws if the connection has already registered.
   static void requireFirst(SignalingSession session) {
     if (session.id() != null) {
       throw INVALID_MESSAGE.because("This connection has registered already");
@@ -176,7 +174,7 @@ final class SignalingRegistration {
     return verified.future();
   }
 
-  /** Serializes concurrent registrations of one id. */
+  /// Serializes concurrent registrations of one id.
   private Future<Client> registerInOrder(Wanted wanted) {
     Future<?> before = turns.getOrDefault(wanted.id(), Future.succeededFuture());
     Future<Client> mine = before.transform(_ -> admit(wanted));
@@ -199,10 +197,8 @@ final class SignalingRegistration {
         });
   }
 
-  /**
-   * Prevents mailbox takeover: while messages are queued for an id, only its last key can register
-   * it.
-   */
+  /// Prevents mailbox takeover: while messages are queued for an id, only its last key can register
+  /// it.
   private Future<Void> permitted(String id, Optional<Bytes> known, KnownClient registering) {
     if (known.isEmpty() || KnownClient.decode(known.get()).mayBe(registering)) {
       return Future.succeededFuture();

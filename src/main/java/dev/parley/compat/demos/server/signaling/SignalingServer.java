@@ -25,10 +25,10 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the requests of signaling clients. */
+/// Handles the requests of signaling clients.
 final class SignalingServer implements SocketHandler {
 
-  /** The namespace of this server's ids in the mail store. */
+  /// The namespace of this server's ids in the mail store.
   static final String REALM = "signaling";
 
   private static final int CHALLENGE_BYTES = 32;
@@ -180,7 +180,7 @@ final class SignalingServer implements SocketHandler {
     return inOrder(session, () -> Future.failedFuture(refused));
   }
 
-  /** Responds to a request after the replies to the client's earlier messages. */
+  /// Responds to a request after the replies to the client's earlier messages.
   private Handled inOrder(SignalingSession session, Supplier<Future<Void>> answer) {
     Future<Void> answered = session.turns.behind(answer);
     return Handled.when(

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a connection: its id and its pending messages. */
+/// The state of a connection: its id and its pending messages.
 final class SignalingSession {
 
   private final Socket socket;
@@ -20,7 +20,7 @@ final class SignalingSession {
   private @Nullable String id;
   private @Nullable String challenge;
 
-  /** The pending replies to the client's messages that are still being stored. */
+  /// The pending replies to the client's messages that are still being stored.
   final OrderedReplies turns = new OrderedReplies();
 
   SignalingSession(Vertx vertx, Socket socket) {
@@ -50,7 +50,7 @@ final class SignalingSession {
     challenge = null;
   }
 
-  /** Returns the challenge issued to this connection for its registration. */
+  /// Returns the challenge issued to this connection for its registration.
   @Nullable String challenge() {
     return challenge;
   }

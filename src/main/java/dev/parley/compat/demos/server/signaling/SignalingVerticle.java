@@ -9,7 +9,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.WorkerExecutor;
 
-/** Runs the signaling server. */
+/// Runs the signaling server.
 public final class SignalingVerticle extends DemosVerticle {
 
   private static final PlainAnswer PLAIN = new PlainAnswer(500, "Upgrade failed");

@@ -10,19 +10,17 @@ import java.util.Arrays;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The signed proof of a registration.
- *
- * @param signature by the key over the message
- */
+/// The signed proof of a registration.
+///
+/// @param signature by the key over the message
 record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] signature) {
 
-  /** The prefix of a signed challenge response. */
+  /// The prefix of a signed challenge response.
   private static final String CHALLENGE = "[\"im-register-v1\",";
 
   private static final int MAX_TEXT = 64 * 1024;
 
-  /** Parses a registration proof. Throws {@link IllegalArgumentException} if it is malformed. */
+  /// Parses a registration proof. Throws [IllegalArgumentException] if it is malformed.
   static SignedProof read(Json verification) {
     Json.Members members =
         verification.members(
@@ -37,24 +35,22 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
         base64(members, "serializedSignedData"));
   }
 
-  /** Verifies the signature, which is slow; see {@link ProofAlgorithm#verify}. */
+  /// Verifies the signature, which is slow; see [ProofAlgorithm#verify].
   boolean holds() {
     return algorithm.verify(key, message, signature);
   }
 
-  /** Whether the signed message has the form of a challenge response. */
+  /// Whether the signed message has the form of a challenge response.
   boolean isForChallenge() {
     byte[] start = CHALLENGE.getBytes(StandardCharsets.US_ASCII);
     return message.length > start.length
         && Arrays.equals(message, 0, start.length, start, 0, start.length);
   }
 
-  /**
-   * Whether the proof was signed for this registration.
-   *
-   * @param publicKey the key being registered
-   * @param challenge the challenge issued to the connection
-   */
+  /// Whether the proof was signed for this registration.
+  ///
+  /// @param publicKey the key being registered
+  /// @param challenge the challenge issued to the connection
   boolean covers(String clientId, byte[] publicKey, @Nullable String challenge) {
     if (!isForChallenge()) {
       return Arrays.equals(message, publicKey);
@@ -64,7 +60,7 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
         && MessageDigest.isEqual(message, answer(clientId, publicKey, challenge));
   }
 
-  /** Returns the bytes that a client must sign in response to a challenge. */
+  /// Returns the bytes that a client must sign in response to a challenge.
   static byte[] answer(String clientId, byte[] publicKey, String challenge) {
     StringBuilder text = new StringBuilder(256 + 4 * publicKey.length);
     text.append(CHALLENGE).append('"').append(clientId).append("\",[");
@@ -75,7 +71,7 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  /** A hash of the algorithm and the key. */
+  /// A hash of the algorithm and the key.
   Bytes fingerprint() {
     return Bytes.of(Digests.sha256(joined(named(), key)));
   }

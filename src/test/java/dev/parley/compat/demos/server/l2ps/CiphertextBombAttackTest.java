@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Letters made to break whoever handles, keeps or receives them. */
+/// Letters made to break whoever handles, keeps or receives them.
 @Tag("slow")
 class CiphertextBombAttackTest {
 

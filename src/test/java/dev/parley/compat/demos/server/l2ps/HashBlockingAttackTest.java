@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody uses the hash of a letter first, so that the letter is refused as a duplicate. */
+/// Somebody uses the hash of a letter first, so that the letter is refused as a duplicate.
 class HashBlockingAttackTest {
 
   @TempDir private Path data;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody who has seen a request for a history wants that history too. */
+/// Somebody who has seen a request for a history wants that history too.
 class HistoryScrapingAttackTest {
 
   @TempDir private Path data;

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every refusal of the protocol, in the order of the checks. */
+/// Every refusal of the protocol, in the order of the checks.
 class L2psErrorsTest {
 
   private static final String MEMBER =
@@ -47,7 +47,7 @@ class L2psErrorsTest {
     ann = Peer.registered(server, 2);
   }
 
-  /** So many registrations of one connection would be too many. */
+  /// So many registrations of one connection would be too many.
   @BeforeEach
   void connect() {
     stranger = Peer.connect(server, 1);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the original client was recorded to send, in its order, on one socket. */
+/// What the original client was recorded to send, in its order, on one socket.
 class L2psVectorsTest {
 
   private static final Path FRAMES = Path.of("src/test/resources/vectors/sdk-l2ps-frames.jsonl");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One sender wants to fill the store with letters to people who never come. */
+/// One sender wants to fill the store with letters to people who never come.
 @Tag("slow")
 class OfflineQuotaAttackTest {
 

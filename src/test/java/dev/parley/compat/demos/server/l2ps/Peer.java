@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** Somebody with a key and a socket, who says what a test wants. */
+/// Somebody with a key and a socket, who says what a test wants.
 final class Peer implements AutoCloseable {
 
   private static final HexFormat HEX = HexFormat.of();
@@ -30,7 +30,7 @@ final class Peer implements AutoCloseable {
     address = HEX.formatHex(key);
   }
 
-  /** The same number is the same key. */
+  /// The same number is the same key.
   static Peer connect(RunningServer server, int number) {
     byte[] seed = new byte[32];
     Arrays.fill(seed, (byte) number);
@@ -43,12 +43,12 @@ final class Peer implements AutoCloseable {
     return new Peer(server, seed);
   }
 
-  /** Connects and registers; what was waiting has been asked for by then. */
+  /// Connects and registers; what was waiting has been asked for by then.
   static Peer registered(RunningServer server, int number) {
     return connect(server, number).register();
   }
 
-  /** The address of somebody who never comes. */
+  /// The address of somebody who never comes.
   static String nobody(int number) {
     return String.format(Locale.ROOT, "%064x", number);
   }
@@ -58,7 +58,7 @@ final class Peer implements AutoCloseable {
     return this;
   }
 
-  /** A registration whose proof nobody has seen. */
+  /// A registration whose proof nobody has seen.
   JsonObject registration(String network) {
     return registration(network, address, server.now.incrementAndGet());
   }
@@ -100,7 +100,7 @@ final class Peer implements AutoCloseable {
     socket.send(frame.encode());
   }
 
-  /** Sends something and reads what comes next. */
+  /// Sends something and reads what comes next.
   JsonObject ask(JsonObject frame) {
     say(frame);
     return read();
@@ -119,14 +119,14 @@ final class Peer implements AutoCloseable {
     return new JsonObject(socket.read());
   }
 
-  /** The next frame, which must be of this type. */
+  /// The next frame, which must be of this type.
   JsonObject read(String type) {
     JsonObject frame = read();
     assertThat(frame.getString("type")).as(frame.encode()).isEqualTo(type);
     return frame.getJsonObject("payload");
   }
 
-  /** Nothing more has come: the next frame is the answer to what is asked now. */
+  /// Nothing more has come: the next frame is the answer to what is asked now.
   void hasHeardAll() {
     assertThat(
             ask(frame("ping", new JsonObject(), 0)).getJsonObject("payload").getString("message"))

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody who has seen a registration on the wire sends it again, to get what is not his. */
+/// Somebody who has seen a registration on the wire sends it again, to get what is not his.
 class RegisterReplayAttackTest {
 
   @TempDir private Path data;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody registers again and again: each time there is a signature to verify. */
+/// Somebody registers again and again: each time there is a signature to verify.
 class RegistrationFloodAttackTest {
 
   @TempDir private Path data;

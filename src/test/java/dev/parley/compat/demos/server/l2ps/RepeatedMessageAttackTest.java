@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody sends one message again and again, to have it delivered or kept as often. */
+/// Somebody sends one message again and again, to have it delivered or kept as often.
 class RepeatedMessageAttackTest {
 
   private static final int TIMES = 1_000;

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** An L2PS server with mail on disk, whose clock stands until it is moved. */
+/// An L2PS server with mail on disk, whose clock stands until it is moved.
 final class RunningServer implements AutoCloseable {
 
   static final String NETWORK = "testnet_l2ps_001";
@@ -56,7 +56,7 @@ final class RunningServer implements AutoCloseable {
     return server;
   }
 
-  /** The defaults on a free port, with two networks and any number of registrations. */
+  /// The defaults on a free port, with two networks and any number of registrations.
   static L2psServerOptions options() {
     SocketOptions sockets = L2psServerOptions.DEFAULT.sockets().listenOn("127.0.0.1", 0);
     return OptionsEditor.with(

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody asks for challenges without end, and answers none. */
+/// Somebody asks for challenges without end, and answers none.
 class ChallengeFloodAttackTest {
 
   private static final String REQUEST = "{\"type\":\"register_challenge\",\"payload\":{}}";

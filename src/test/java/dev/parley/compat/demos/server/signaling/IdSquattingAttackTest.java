@@ -10,7 +10,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody wants an id that is another's, or all ids. */
+/// Somebody wants an id that is another's, or all ids.
 class IdSquattingAttackTest {
 
   @TempDir private Path data;

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A key or a signature of one algorithm, presented as one of another. */
+/// A key or a signature of one algorithm, presented as one of another.
 class KeyConfusionAttackTest {
 
   private static final ProofKeys KEYS = ProofKeys.fromMaster(new byte[128]);

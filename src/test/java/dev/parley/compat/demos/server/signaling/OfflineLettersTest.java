@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Messages to who is away. */
+/// Messages to who is away.
 @Tag("slow")
 class OfflineLettersTest {
 

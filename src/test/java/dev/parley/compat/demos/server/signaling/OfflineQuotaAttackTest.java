@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One sender fills the store with messages for people who never come. */
+/// One sender fills the store with messages for people who never come.
 @Tag("slow")
 class OfflineQuotaAttackTest {
 

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody has seen a registration, and sends it or parts of it again. */
+/// Somebody has seen a registration, and sends it or parts of it again.
 class ProofReplayAttackTest {
 
   private static final ProofKey KEY = TestClient.keyOf("alice");

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Frames that the original client has sent, and what it must hear of them. */
+/// Frames that the original client has sent, and what it must hear of them.
 class RecordedClientTest {
 
   private static final Path FRAMES =
@@ -54,7 +54,7 @@ class RecordedClientTest {
     }
   }
 
-  /** The first one is complete; the other is the older form without a proof. */
+  /// The first one is complete; the other is the older form without a proof.
   private static void registered(TestClient alice, JsonObject payload, boolean first) {
     if (first) {
       assertThat(alice.socket.read())
@@ -98,7 +98,7 @@ class RecordedClientTest {
     return TestClient.base64(HexFormat.of().parseHex(hex));
   }
 
-  /** What was signed is registered as the public key. */
+  /// What was signed is registered as the public key.
   private static void register(
       RunningSignaling server, String algorithm, String key, byte[] message, String signature) {
     try (TestClient client = server.connect()) {

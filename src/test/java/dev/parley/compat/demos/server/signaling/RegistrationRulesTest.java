@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a registration must prove, in both modes. */
+/// What a registration must prove, in both modes.
 @Tag("slow")
 class RegistrationRulesTest {
 

@@ -19,7 +19,7 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.InstantSource;
 
-/** A signaling server with a mail on a real disk. */
+/// A signaling server with a mail on a real disk.
 final class RunningSignaling implements AutoCloseable {
 
   static final NodeId NODE = NodeId.parse("16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW");
@@ -73,7 +73,7 @@ final class RunningSignaling implements AutoCloseable {
     return new TestClient(TestSocket.connect(port()));
   }
 
-  /** Somebody who is registered, with a key made of the id. */
+  /// Somebody who is registered, with a key made of the id.
   TestClient connect(String id) {
     TestClient client = connect();
     client.register(id);
@@ -85,7 +85,7 @@ final class RunningSignaling implements AutoCloseable {
     open();
   }
 
-  /** The disk is gone from now on. */
+  /// The disk is gone from now on.
   void loseDisk() {
     await(mail.undeploy(vertx));
   }
@@ -96,7 +96,7 @@ final class RunningSignaling implements AutoCloseable {
     mail.close();
   }
 
-  /** How many ids are registered. */
+  /// How many ids are registered.
   int clients() {
     return (int) meters.get("parley.demos.signaling.clients").gauge().value();
   }

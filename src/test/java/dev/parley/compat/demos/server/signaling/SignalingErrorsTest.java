@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each row of the tables of errors; one error a frame, never more. */
+/// Each row of the tables of errors; one error a frame, never more.
 class SignalingErrorsTest {
 
   private static final ProofKey KEY = TestClient.keyOf("alice");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What clients that do as they should see. */
+/// What clients that do as they should see.
 class SignalingTest {
 
   @TempDir private Path data;

@@ -12,7 +12,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** A client of the signaling server, frame by frame. */
+/// A client of the signaling server, frame by frame.
 final class TestClient implements AutoCloseable {
 
   final TestSocket socket;
@@ -22,7 +22,7 @@ final class TestClient implements AutoCloseable {
     this.socket = socket;
   }
 
-  /** The Ed25519 key that belongs to a name in these tests. */
+  /// The Ed25519 key that belongs to a name in these tests.
   static ProofKey keyOf(String name) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -38,12 +38,12 @@ final class TestClient implements AutoCloseable {
         .isEqualTo(frame("register", new JsonObject().put("success", true).put("clientId", id)));
   }
 
-  /** As the original client does it: what is signed is the public key that is registered. */
+  /// As the original client does it: what is signed is the public key that is registered.
   static JsonObject registration(String id, ProofKey key) {
     return registration(id, key, key.publicKey());
   }
 
-  /** A registration under the key's own id that answers a challenge. */
+  /// A registration under the key's own id that answers a challenge.
   JsonObject challenged(ProofKey key) {
     JsonObject challenge = ask("{\"type\":\"register_challenge\",\"payload\":{}}");
     return challenged(key, challenge.getJsonObject("payload").getString("challenge"));
@@ -61,7 +61,7 @@ final class TestClient implements AutoCloseable {
     return registration(id, key, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Registers under the id that names its key, and returns it. */
+  /// Registers under the id that names its key, and returns it.
   String register(ProofKey key) {
     JsonObject registration = challenged(key);
     assertThat(ask("register", registration).getString("type")).isEqualTo("register");
@@ -113,7 +113,7 @@ final class TestClient implements AutoCloseable {
     return passedOver ? read() : frame;
   }
 
-  /** On a server that others have just left, who may still be announced. */
+  /// On a server that others have just left, who may still be announced.
   TestClient deafToDepartures() {
     deafToDepartures = true;
     return this;
@@ -128,7 +128,7 @@ final class TestClient implements AutoCloseable {
     return ask(frame(type, payload).encode());
   }
 
-  /** What comes next is this message, and when it was kept. */
+  /// What comes next is this message, and when it was kept.
   long expectWaited(String from, Object message) {
     JsonObject frame = read();
     JsonObject payload = frame.getJsonObject("payload");
@@ -168,13 +168,13 @@ final class TestClient implements AutoCloseable {
         .matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z");
   }
 
-  /** Nothing that was sent before this is still unanswered, and nothing was sent unasked. */
+  /// Nothing that was sent before this is still unanswered, and nothing was sent unasked.
   void expectNothing() {
     assertThat(ask("{\"type\":\"discover\",\"payload\":{}}").getString("type"))
         .isEqualTo("discover");
   }
 
-  /** The server has handled all that was sent, and maybe said who left. */
+  /// The server has handled all that was sent, and maybe said who left.
   void expectProgress() {
     send("discover", new JsonObject().put("x", 1));
     while (!read().getString("type").equals("discover")) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody lets messages be delivered and never proves to have them. */
+/// Somebody lets messages be delivered and never proves to have them.
 @Tag("slow")
 class UnprovenDeliveryAttackTest {
 

@@ -7,15 +7,13 @@ import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
-/**
- * The secret from which all chat keys derive. It cannot be changed, so back it up: whoever has it
- * can read every chat, and without it nobody can.
- */
+/// The secret from which all chat keys derive. It cannot be changed, so back it up: whoever has it
+/// can read every chat, and without it nobody can.
 final class ChatSecret {
 
   private ChatSecret() {}
 
-  /** Reads 64 hex digits from {@code CHAT_SECRET}, or else from a file that is generated once. */
+  /// Reads 64 hex digits from `CHAT_SECRET`, or else from a file that is generated once.
   static byte[] load(Path file) throws IOException {
     String configured = System.getenv("CHAT_SECRET");
     if (configured != null) {

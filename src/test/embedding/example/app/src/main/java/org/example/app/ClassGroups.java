@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.example.app.School.SchoolClass;
 
-/** The chat group of each class. With a database, the group's id is a column of the class. */
+/// The chat group of each class. With a database, the group's id is a column of the class.
 final class ClassGroups {
 
   private final Map<SchoolClass, Hash> groups;
@@ -23,10 +23,8 @@ final class ClassGroups {
     this.groups = Map.copyOf(groups);
   }
 
-  /**
-   * Creates the groups that the file does not list yet, and gives every group the members of its
-   * class. This method blocks.
-   */
+  /// Creates the groups that the file does not list yet, and gives every group the members of its
+  /// class. This method blocks.
   static ClassGroups sync(ChatHost host, Path file) throws IOException {
     JsonObject ids = new JsonObject(Files.exists(file) ? Files.readString(file) : "{}");
     Map<SchoolClass, Hash> groups = new HashMap<>();
@@ -47,7 +45,7 @@ final class ClassGroups {
     return new Recipient.Group(groups.get(course));
   }
 
-  /** Returns the roles by user id. The teacher is the group's admin, and so its moderator. */
+  /// Returns the roles by user id. The teacher is the group's admin, and so its moderator.
   private static Map<String, Role> members(SchoolClass course) {
     Map<String, Role> members = new HashMap<>();
     course.pupils().forEach(pupil -> members.put(pupil.id(), Role.MEMBER));

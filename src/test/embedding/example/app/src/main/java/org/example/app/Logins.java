@@ -8,15 +8,13 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Who is logged in, by session id. A real application has this table in its database.
- *
- * <p>The user is not a value in the session, because a request in flight writes its session back to
- * the store, and would so undo the deletion of a stolen one.
- */
+/// Who is logged in, by session id. A real application has this table in its database.
+///
+/// The user is not a value in the session, because a request in flight writes its session back to
+/// the store, and would so undo the deletion of a stolen one.
 final class Logins {
 
-  /** The lifetime is absolute, since an open chat keeps its session alive. */
+  /// The lifetime is absolute, since an open chat keeps its session alive.
   private static final Duration LIFETIME = Duration.ofHours(12);
 
   private record Login(String userId, Instant end) {
@@ -40,13 +38,13 @@ final class Logins {
     context.session().destroy();
   }
 
-  /** Returns the id of the logged-in user, or null. */
+  /// Returns the id of the logged-in user, or null.
   String userId(RoutingContext context) {
     Login login = bySession.get(sessionId(context));
     return login == null || login.hasExpired() ? null : login.userId();
   }
 
-  /** Reads the cookie, since the session of a request in flight gets the id of the next login. */
+  /// Reads the cookie, since the session of a request in flight gets the id of the next login.
   private static String sessionId(RoutingContext context) {
     Cookie cookie = context.request().getCookie(SessionHandler.DEFAULT_SESSION_COOKIE_NAME);
     return cookie == null ? "" : cookie.getValue();

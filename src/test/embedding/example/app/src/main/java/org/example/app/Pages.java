@@ -7,7 +7,7 @@ import java.util.List;
 import org.example.app.School.SchoolClass;
 import org.example.app.School.User;
 
-/** The portal's HTML. Every text passes through {@link #escape}. */
+/// The portal's HTML. Every text passes through [#escape].
 final class Pages {
 
   record Link(String text, URI url) {}
@@ -56,7 +56,7 @@ final class Pages {
                 School.taughtBy(user).stream().map(Pages::noticeForm).collect(joining())));
   }
 
-  /** Returns links that open in the chat's frame, which follows them without a reload. */
+  /// Returns links that open in the chat's frame, which follows them without a reload.
   private static String links(List<Link> links) {
     return links.stream()
         .map(

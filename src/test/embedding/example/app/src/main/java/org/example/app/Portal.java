@@ -11,12 +11,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A school's portal, whose login is also the login of its chat. */
+/// A school's portal, whose login is also the login of its chat.
 public final class Portal {
 
   private Portal() {}
 
-  /** Starts the portal. The arguments are its port and its data directory. */
+  /// Starts the portal. The arguments are its port and its data directory.
   public static void main(String[] args) throws IOException {
     if (args.length != 2) {
       System.err.println("Usage: Portal PORT DATA_DIRECTORY");
@@ -33,7 +33,7 @@ public final class Portal {
     }
   }
 
-  /** Runs on the main thread, which may block, unlike an event loop. */
+  /// Runs on the main thread, which may block, unlike an event loop.
   private static void start(Vertx vertx, int port, Path data) throws IOException {
     JsonObject settings =
         new JsonObject()

@@ -20,7 +20,7 @@ import org.example.app.Pages.Link;
 import org.example.app.School.SchoolClass;
 import org.example.app.School.User;
 
-/** The portal's HTTP routes. They run on an event loop, so nothing here blocks. */
+/// The portal's HTTP routes. They run on an event loop, so nothing here blocks.
 record Routes(ChatHost host, ClassGroups groups, Logins logins) {
 
   private static final URI CHAT = URI.create("/chat/");
@@ -55,7 +55,7 @@ record Routes(ChatHost host, ClassGroups groups, Logins logins) {
     return router;
   }
 
-  /** Returns the id of the logged-in user, or null. The chat needs to know nothing else. */
+  /// Returns the id of the logged-in user, or null. The chat needs to know nothing else.
   private String userId(RoutingContext context) {
     return logins.userId(context);
   }
@@ -67,7 +67,7 @@ record Routes(ChatHost host, ClassGroups groups, Logins logins) {
                 user -> handler.accept(context, user), () -> context.redirect("/login"));
   }
 
-  /** Protects the forms against CSRF by the browser's Fetch Metadata. */
+  /// Protects the forms against CSRF by the browser's Fetch Metadata.
   private static void rejectCrossOrigin(RoutingContext context) {
     String site = context.request().getHeader("Sec-Fetch-Site");
     if (site == null || site.equals("same-origin")) {
@@ -88,7 +88,7 @@ record Routes(ChatHost host, ClassGroups groups, Logins logins) {
     context.redirect("/");
   }
 
-  /** Ends the login, and with it the user's access to the chat. */
+  /// Ends the login, and with it the user's access to the chat.
   private void logOut(RoutingContext context) {
     logins.logOut(context);
     context.redirect("/login");
@@ -116,7 +116,7 @@ record Routes(ChatHost host, ClassGroups groups, Logins logins) {
     host.unread(user.id()).onSuccess(context::json).onFailure(context::fail);
   }
 
-  /** Posts a teacher's notice to her class, from the application's own account. */
+  /// Posts a teacher's notice to her class, from the application's own account.
   private void postNotice(RoutingContext context, User user) {
     String text = field(context, "text").strip();
     Optional<SchoolClass> course =

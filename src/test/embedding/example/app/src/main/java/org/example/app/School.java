@@ -6,10 +6,10 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
 
-/** The application's own tables. A real one has a database, and stores only password hashes. */
+/// The application's own tables. A real one has a database, and stores only password hashes.
 final class School {
 
-  /** The id is permanent and never reused, because the user's chat account derives from it. */
+  /// The id is permanent and never reused, because the user's chat account derives from it.
   record User(String id, String login, String name, String password) {}
 
   record SchoolClass(String id, String title, User teacher, List<User> pupils) {}
@@ -47,7 +47,7 @@ final class School {
     return CLASSES.stream().map(SchoolClass::teacher).distinct().toList();
   }
 
-  /** Returns the classes that a user teaches or attends. */
+  /// Returns the classes that a user teaches or attends.
   static List<SchoolClass> classesOf(User user) {
     return CLASSES.stream()
         .filter(course -> course.teacher().equals(user) || course.pupils().contains(user))

@@ -9,17 +9,17 @@ import io.vertx.rxjava3.core.Vertx;
 import java.net.URI;
 import java.time.Duration;
 
-/** A bot that answers encrypted messages. It stores nothing, so it is a new user at each start. */
+/// A bot that answers encrypted messages. It stores nothing, so it is a new user at each start.
 public final class EchoBot {
 
   private EchoBot() {}
 
-  /** Runs the bot against the node whose URL is the first argument. */
+  /// Runs the bot against the node whose URL is the first argument.
   public static void main(String[] args) {
     run(Vertx.vertx(), URI.create(args[0])).blockingAwait();
   }
 
-  /** Answers messages, one after the other, until it is disposed. */
+  /// Answers messages, one after the other, until it is disposed.
   public static Completable run(Vertx vertx, URI node) {
     // An answer waits while the node restarts.
     ClientOptions options =
