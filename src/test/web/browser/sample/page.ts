@@ -2,7 +2,7 @@ import { show } from 'ui/app';
 import { openMenu } from 'ui/components/menu';
 import { showToast } from 'ui/components/toast';
 import { incoming } from 'ui/screens/chat/composer/shared-content';
-import { go } from 'ui/shared/route';
+import { allowChatSwitch, go, type Route } from 'ui/shared/route';
 import * as nodes from './node-state';
 import * as people from './people';
 import { sample } from './sample';
@@ -16,11 +16,16 @@ const chatNamed = (name: string) =>
   [parley.conversations, parley.archived, parley.requests]
     .flatMap(list => list.value)
     .find(chat => (chat.peer?.name ?? chat.title).includes(name))?.id;
+/** Navigates as a click does. */
+function goByClick(to: Route): void {
+  allowChatSwitch();
+  go(to);
+}
 Object.assign(window, {
   parley,
   people,
   nodes,
-  go,
+  go: goByClick,
   chatNamed,
   openMenu,
   showToast,
