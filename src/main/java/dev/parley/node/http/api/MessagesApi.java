@@ -209,10 +209,10 @@ public final class MessagesApi {
     Long position = null;
     try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
-        switch (field) {
-          case "position" -> position = in.decimal();
-          default -> throw in.unknown();
+        if (!field.equals("position")) {
+          throw in.unknown();
         }
+        position = in.decimal();
       }
       return in.required(position, "position");
     }
