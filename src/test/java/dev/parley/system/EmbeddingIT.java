@@ -194,10 +194,11 @@ class EmbeddingIT {
 
   @Test
   void a_login_needs_the_password_and_replaces_the_session_id() {
-    String before = cookieOf(portal.get("/", NO_SESSION));
-    assertThat(portal.post("/login", before, "user=anna&password=x").statusCode()).isEqualTo(403);
-    assertThat(portal.get("/chat/account", before).statusCode()).isEqualTo(401);
+    HttpResponse<String> refused = portal.post("/login", NO_SESSION, "user=anna&password=x");
+    assertThat(refused.statusCode()).isEqualTo(403);
+    assertThat(refused.headers().firstValue("Set-Cookie")).isEmpty();
 
+    String before = portal.logIn("ben", "banana");
     String after = cookieOf(portal.post("/login", before, "user=anna&password=apple"));
 
     assertThat(portal.get("/chat/account", after).statusCode()).isEqualTo(200);
