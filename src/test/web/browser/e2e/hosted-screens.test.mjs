@@ -219,7 +219,7 @@ test('the sheets of the settings are honest', async () => {
     ['Add photo', 'Choose photo'],
     [/^Text size/, 'Auto'],
     [/^Language/, 'Deutsch'],
-    ['Keyboard shortcuts', 'Close or go back'],
+    ['Keyboard shortcuts', 'Close'],
   ]);
 });
 
