@@ -136,10 +136,10 @@ public final class UsersApi {
     Bytes blob = null;
     try (JsonReader in = JsonReader.open(body, HttpError::invalid)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
-        switch (field) {
-          case "blob" -> blob = in.base64(Limits.BLOB_BYTES);
-          default -> throw in.unknown();
+        if (!field.equals("blob")) {
+          throw in.unknown();
         }
+        blob = in.base64(Limits.BLOB_BYTES);
       }
       return in.required(blob, "blob");
     }
