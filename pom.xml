@@ -51,13 +51,9 @@
     <google-java-format.version>2.0.0</google-java-format.version>
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <jmh.version>1.37</jmh.version>
 
-    <!-- Which benchmarks `mvn test-compile exec:exec` runs: a regular expression, and options of JMH. -->
-    <bench>.*</bench>
-    <jmh.generate>none</jmh.generate>
-    <!-- What runs them; dev.parley.bench.Libp2pAgainstJs is another such program, with other options. -->
-    <bench.main>org.openjdk.jmh.Main</bench.main>
+    <!-- What `mvn exec:exec` runs: a class below dev.parley, and its arguments. docs/internals/performance.md lists them. -->
+    <bench>system.benchmarks.WriterBenchmark</bench>
   </properties>
 
   <dependencyManagement>
@@ -118,9 +114,10 @@
     <!-- acme4j would bring a version that does not match bcprov. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
 
-    <!-- A program adds these if it wants the RxJava API, or faster connections. -->
+    <!-- A program adds these if it wants the RxJava API, faster connections, or cheaper compression. -->
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><version>2.10.0</version><optional>true</optional></dependency>
+    <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.6.0-1</version><optional>true</optional></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier><optional>true</optional></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier><optional>true</optional></dependency>
@@ -181,7 +178,6 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.4.1</version><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.1</version><scope>test</scope></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.30.0</version><scope>test</scope></dependency>
-    <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -257,19 +253,6 @@
               <includes>
                 <include>dev/parley/cli/Launcher.java</include>
               </includes>
-            </configuration>
-          </execution>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <proc>${jmh.generate}</proc>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>org.openjdk.jmh</groupId>
-                  <artifactId>jmh-generator-annprocess</artifactId>
-                  <version>${jmh.version}</version>
-                </path>
-              </annotationProcessorPaths>
             </configuration>
           </execution>
         </executions>
@@ -486,6 +469,17 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- Only the systems on which RocksDB runs. -->
+                  <artifact>com.github.luben:zstd-jni</artifact>
+                  <includes>
+                    <include>**/*.class</include>
+                    <include>darwin/**</include>
+                    <include>linux/aarch64/**</include>
+                    <include>linux/amd64/**</include>
+                    <include>win/amd64/**</include>
+                  </includes>
+                </filter>
+                <filter>
                   <artifact>org.xerial:sqlite-jdbc</artifact>
                   <excludes>
                     <exclude>org/sqlite/native/*/x86/**</exclude>
@@ -591,7 +585,7 @@
         <configuration>
           <executable>${java.home}/bin/java</executable>
           <classpathScope>test</classpathScope>
-          <commandlineArgs>-classpath %classpath ${bench.main} ${bench}</commandlineArgs>
+          <commandlineArgs>-classpath %classpath dev.parley.${bench}</commandlineArgs>
         </configuration>
         <executions>
           <execution>
@@ -720,13 +714,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- -Dbench=… generates the code that JMH runs; tests don't need it. -->
-      <id>bench</id>
-      <activation><property><name>bench</name></property></activation>
-      <properties><jmh.generate>full</jmh.generate></properties>
-      <build><directory>target/bench</directory></build>
     </profile>
     <profile>
       <!-- `mvn -Perrorprone compile` looks for likely bugs in the main code, and fails on each. -->

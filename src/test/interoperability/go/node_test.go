@@ -70,7 +70,7 @@ func jar() string {
 func (n node) write(t *testing.T) {
 	t.Helper()
 	out, err := exec.Command("java", "-jar", jar(), "bench", "http", "--node", n.url, "--rate", "20", "--seconds", "1",
-		"--warmup", "1").CombinedOutput()
+		"--warmup", "1", "--chats", "4").CombinedOutput()
 	if err != nil {
 		t.Fatalf("no messages were sent: %v\n%s", err, out)
 	}

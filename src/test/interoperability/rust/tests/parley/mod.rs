@@ -69,7 +69,7 @@ impl Parley {
         Parley::on(std::mem::take(&mut self.data))
     }
 
-    /// Lets some users send a few texts, each of so many bytes; the process ends when they are sent.
+    /// Lets some users send a few messages, each of so many bytes; the process ends when they are sent.
     pub fn write(&self, bytes: usize) -> Child {
         let url = format!("http://{}", self.http);
         let size = bytes.to_string();

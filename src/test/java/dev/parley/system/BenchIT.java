@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.cli.load.LoadPlan;
-import dev.parley.cli.load.LoadRun;
 import dev.parley.cli.load.TemporaryCertificate;
 import dev.parley.system.fixtures.Benchmarks;
 import dev.parley.system.fixtures.Jar;
@@ -27,7 +26,7 @@ class BenchIT {
     // Requests and responses of this size span several TLS records.
     String command =
         "bench http --spawn --json --seconds 2 --warmup 0 --rate 10 --connections 2 --users 2 --chats 1"
-            + " --mode mixed --prefill 5 --binary --size 20000 --jvm=-XX:TieredStopAtLevel=1";
+            + " --mode mixed --prefill 5 --size 20000 --jvm=-XX:TieredStopAtLevel=1";
     Jar.Result result =
         Jar.run(directory, Map.of("XDG_CACHE_HOME", "/dev/null"), command.split(" "));
 
@@ -43,8 +42,8 @@ class BenchIT {
   void an_untrusted_certificate_is_rejected() throws Exception {
     Map<String, String> settings = TemporaryCertificate.create(directory).nodeSettings();
     try (JarNode node = JarNode.in(directory, settings)) {
-      LoadRun load = Benchmarks.load(LoadPlan.Mode.WRITES, node.httpsUrl(), node);
-      assertThatThrownBy(() -> load.measure(1, 1)).isInstanceOf(SSLHandshakeException.class);
+      assertThatThrownBy(() -> Benchmarks.load(LoadPlan.Mode.WRITES, node.httpsUrl(), node))
+          .isInstanceOf(SSLHandshakeException.class);
     }
   }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The story of `GrowthBenchmark` at a small size, and without its timings.
+/// Anti-entropy sync between nodes whose stores have grown for years.
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class GrowthIT {

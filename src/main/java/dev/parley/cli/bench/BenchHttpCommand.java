@@ -55,13 +55,18 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
   private final Argument<Integer> users =
       option("--users", "N", int.class, "Number of users.").byDefault("1000");
   private final Argument<Integer> chats =
-      option("--chats", "N", int.class, "Number of dialogs between them.").byDefault("1000");
+      option("--chats", "N", int.class, "Number of their chats. Every fifth is a group of ten.")
+          .byDefault("1000");
   private final Argument<Integer> size =
-      option("--size", "N", int.class, "Bytes of text in each message.").byDefault("256");
-  private final Argument<Boolean> binary =
-      flag("--binary", "Send random bytes, which can't be compressed, instead of random text.");
-  private final Argument<Boolean> plain =
-      flag("--plain", "Ask for uncompressed responses. Default: accept gzip, as browsers do.");
+      option("--size", "N", int.class, "Bytes of ciphertext in each message.").byDefault("256");
+  private final Argument<String> acceptEncoding =
+      option(
+              "--accept-encoding",
+              "CODINGS",
+              String.class,
+              "The Accept-Encoding header; identity turns compression off.")
+          .byDefault(LoadPlan.BROWSER_ENCODINGS);
+
   private final Argument<@Nullable Integer> prefill =
       option(
           "--prefill",
@@ -120,6 +125,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
   private void load(LoadPlan plan, List<Integer> rates, LoadTarget target, String nodeCommand)
       throws IOException, InterruptedException {
     LoadRun load = new LoadRun(plan, target, err());
+    load.createGroups();
     load.prefill();
     load.warmUp(rates.contains(0) ? 0 : Collections.max(rates), bench.warmup());
     List<BenchReport.Run> runs = new ArrayList<>();
@@ -179,8 +185,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
           users.get(),
           chats.get(),
           size.get(),
-          binary.get(),
-          plain.get(),
+          acceptEncoding.get(),
           prefill.get() == null ? messagesToRead() : prefill.get(),
           seed.get());
     } catch (IllegalArgumentException e) {

@@ -7,10 +7,9 @@ import dev.parley.client.WriteConcern;
 /// @param concern the write concern of sends
 /// @param connections the number of concurrent keep-alive connections
 /// @param users the number of users
-/// @param chats how many of their dialogs are filled and read
-/// @param size the size of a message in bytes
-/// @param binary whether messages are random bytes in `control`, not random characters
-/// @param plain whether to request uncompressed responses, unlike a browser
+/// @param chats the number of their dialogs and groups
+/// @param size the size of a message's ciphertext in bytes
+/// @param acceptEncoding the value of the `Accept-Encoding` header
 /// @param prefill how many messages to send before measuring
 /// @param seed determines the users, so that a later run finds the messages of an earlier one
 public record LoadPlan(
@@ -20,13 +19,12 @@ public record LoadPlan(
     int users,
     int chats,
     int size,
-    boolean binary,
-    boolean plain,
+    String acceptEncoding,
     int prefill,
     long seed) {
 
   public enum Mode {
-    /// Sends messages between random users.
+    /// Sends messages to random chats. One in a hundred opens a new dialog.
     WRITES,
     /// Reads the latest 50 messages of random chats.
     READS,
@@ -39,6 +37,9 @@ public record LoadPlan(
   /// The page size of a read, in messages.
   public static final int PAGE = 50;
 
+  /// The content codings that Chromium and Firefox accept.
+  public static final String BROWSER_ENCODINGS = "gzip, deflate, br, zstd";
+
   static final int INBOX_LINES = 500;
   static final int MIXED_WRITES_PERCENT = 80;
 
@@ -46,6 +47,9 @@ public record LoadPlan(
     positive(connections, "--connections");
     positive(chats, "--chats");
     positive(size, "--size");
+    require(
+        acceptEncoding.matches("[ -~]{1,200}"),
+        "--accept-encoding takes a header value such as gzip or identity");
     require(prefill >= 0, "--prefill must not be negative");
     require(users >= 2, "--users must be at least 2");
     require(

@@ -1,16 +1,20 @@
 package dev.parley.cli.load;
 
-import dev.parley.base.BaseUrl;
+import dev.parley.cli.load.LoadChats.Membership;
 import dev.parley.cli.load.LoadPlan.Mode;
+import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.http.RequestSigner;
+import dev.parley.protocol.Address;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /// Load on one node: prefill, warm-up, and any number of measurements.
 public final class LoadRun {
@@ -18,6 +22,9 @@ public final class LoadRun {
   private static final int PREFILL_DEPTH = 4;
   private static final int INBOX_USERS = 8;
   private static final int LEAD_IN_SECONDS = 2;
+  private static final int SENDS_PER_NEW_DIALOG = 100;
+  private static final int MAX_ATTEMPTS = 10;
+  private static final int CONFLICT = 409;
   private static final int TOO_MANY_REQUESTS = 429;
 
   /// About how much faster a closed loop gets once the generator no longer signs during the run.
@@ -27,6 +34,7 @@ public final class LoadRun {
   private final PrintWriter progress;
   private final LoadTarget target;
   private final LoadUsers users;
+  private final LoadChats chats;
   private final RequestBytes requests;
   private int leadInSeconds;
 
@@ -38,9 +46,22 @@ public final class LoadRun {
     this.target = target;
     this.progress = progress;
     users = new LoadUsers(plan.users(), plan.seed(), target.id());
-    requests =
-        new RequestBytes(
-            target.url().getHost() + ":" + target.port(), BaseUrl.prefix(target.url()), plan);
+    chats = new LoadChats(users, plan.chats());
+    requests = new RequestBytes(target, plan);
+  }
+
+  public List<RequestSigner> users() {
+    return IntStream.range(0, users.count()).mapToObj(users::author).toList();
+  }
+
+  /// Creates the groups of the load, unless an earlier run has done so. Call it first.
+  public void createGroups() throws IOException, InterruptedException {
+    for (LoadChats.Group group : chats.groups()) {
+      LatencyRecorder response = sendOne((_, timestamp) -> requests.create(group, timestamp));
+      if (response.allSuccesses() + response.count(CONFLICT) == 0) {
+        throw new IOException("the node did not create a group: " + response.failures());
+      }
+    }
   }
 
   /// Stores the messages that the load will read.
@@ -129,9 +150,7 @@ public final class LoadRun {
         throw new IOException("the node accepted none of the messages: " + recorder.failures());
       }
       if (recorder.count(TOO_MANY_REQUESTS) > 0) {
-        progress.println(LoadReport.RATE_LIMITED);
-        progress.flush();
-        TimeUnit.SECONDS.sleep(1);
+        backOff();
       }
     }
     commit();
@@ -139,17 +158,34 @@ public final class LoadRun {
   }
 
   /// Sends one write and waits for its commit. The log is sequential, so that commits all others.
-  private void commit() throws IOException {
-    LatencyRecorder recorder = new LatencyRecorder();
-    RequestSupply one =
-        supply(1, (index, timestamp) -> randomMessage(index, WriteConcern.COMMITTED, timestamp));
-    try (one;
-        LoadLoop loop = new LoadLoop(target, 1, 1, one, recorder)) {
-      loop.run(System.nanoTime(), Long.MAX_VALUE, 0, () -> {});
+  private void commit() throws IOException, InterruptedException {
+    LatencyRecorder response =
+        sendOne((index, timestamp) -> randomMessage(index, WriteConcern.COMMITTED, timestamp));
+    if (response.allSuccesses() != 1) {
+      throw new IOException("the node did not commit: " + response.failures());
     }
-    if (recorder.allSuccesses() != 1) {
-      throw new IOException("the node did not commit: " + recorder.failures());
+  }
+
+  /// Sends one request, and retries while the node's rate limits reject it.
+  private LatencyRecorder sendOne(RequestSupply.Signer signer)
+      throws IOException, InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      LatencyRecorder recorder = new LatencyRecorder();
+      try (RequestSupply one = supply(1, signer);
+          LoadLoop loop = new LoadLoop(target, 1, 1, one, recorder)) {
+        loop.run(System.nanoTime(), Long.MAX_VALUE, 0, () -> {});
+      }
+      if (recorder.count(TOO_MANY_REQUESTS) == 0 || attempt == MAX_ATTEMPTS) {
+        return recorder;
+      }
+      backOff();
     }
+  }
+
+  private void backOff() throws InterruptedException {
+    progress.println(LoadReport.RATE_LIMITED);
+    progress.flush();
+    TimeUnit.SECONDS.sleep(1);
   }
 
   private void report(String what, long done, long count, long began) {
@@ -176,43 +212,36 @@ public final class LoadRun {
 
   private byte[] randomMessage(long index, WriteConcern concern, long timestamp) {
     SplittableRandom random = random(index);
-    int from = random.nextInt(users.count());
-    int to = (from + 1 + random.nextInt(users.count() - 1)) % users.count();
-    return requests.send(users.author(from), users.address(to), concern, random, timestamp);
+    Membership from = randomMember(random);
+    if (index % SENDS_PER_NEW_DIALOG == SENDS_PER_NEW_DIALOG - 1) {
+      byte[] stranger = new byte[Address.LENGTH];
+      random.nextBytes(stranger);
+      from = new Membership(from.user(), new Recipient.Peer(Address.of(stranger)));
+    }
+    return requests.send(from, concern, random, timestamp);
   }
 
   private byte[] chatMessage(long index, long timestamp) {
-    int chat = (int) (index % plan.chats());
-    boolean first = index / plan.chats() % 2 == 0;
-    RequestSigner from = users.author(first ? one(chat) : other(chat));
-    return requests.send(
-        from,
-        users.address(first ? other(chat) : one(chat)),
-        WriteConcern.ACCEPTED,
-        random(index),
-        timestamp);
+    Membership from = chats.member((int) (index % plan.chats()), index / plan.chats());
+    return requests.send(from, WriteConcern.ACCEPTED, random(index), timestamp);
   }
 
   private byte[] inboxMessage(long index, long timestamp) {
     int reader = (int) (index / LoadPlan.INBOX_LINES);
     int line = (int) (index % LoadPlan.INBOX_LINES);
-    RequestSigner from = users.author((reader + 1 + line) % users.count());
-    return requests.send(
-        from, users.address(reader), WriteConcern.ACCEPTED, random(index), timestamp);
+    Membership from =
+        new Membership(
+            users.author((reader + 1 + line) % users.count()),
+            new Recipient.Peer(users.address(reader)));
+    return requests.send(from, WriteConcern.ACCEPTED, random(index), timestamp);
   }
 
   private byte[] read(long index, long timestamp) {
-    int chat = random(index).nextInt(plan.chats());
-    return requests.latest(users.author(one(chat)), users.address(other(chat)), timestamp);
+    return requests.latest(randomMember(random(index)), timestamp);
   }
 
-  private int one(int chat) {
-    return chat % users.count();
-  }
-
-  private int other(int chat) {
-    int distance = 1 + chat / users.count() % (users.count() - 1);
-    return (one(chat) + distance) % users.count();
+  private Membership randomMember(SplittableRandom random) {
+    return chats.member(random.nextInt(plan.chats()), random.nextInt(Integer.MAX_VALUE));
   }
 
   /// Creates a random generator whose seed includes the time, so that two runs send different

@@ -1,113 +1,134 @@
 package dev.parley.cli.load;
 
+import dev.parley.base.BaseUrl;
+import dev.parley.cli.load.LoadChats.Membership;
+import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.http.RequestSigner;
-import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.json.SubmittedOpJson;
+import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.Signed;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.SplittableRandom;
-import org.jspecify.annotations.Nullable;
 
 /// Builds complete signed HTTP requests in advance, so that the load loop only has to write bytes.
 final class RequestBytes {
 
-  private static final byte[] NO_BODY = new byte[0];
-  private static final char[] LETTERS =
-      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789 .".toCharArray();
-  private static final int BINARY_TYPE = 100;
-  private static final String BROWSER_ENCODINGS = "gzip, deflate, br, zstd";
+  /// The headers that Chromium adds to each request of the web client, except `Accept-Encoding`.
+  private static final String BROWSER_HEADERS =
+      """
+      Connection: keep-alive\r
+      sec-ch-ua-platform: "Linux"\r
+      User-Agent: Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/150.0.0.0 Safari/537.36\r
+      sec-ch-ua: "Chromium";v="150", "Not_A Brand";v="24"\r
+      sec-ch-ua-mobile: ?0\r
+      Accept: */*\r
+      Sec-Fetch-Site: same-origin\r
+      Sec-Fetch-Mode: cors\r
+      Sec-Fetch-Dest: empty\r
+      Accept-Language: en-US,en;q=0.9\r
+      """;
 
   private final String host;
   private final String prefix;
-  private final int size;
-  private final boolean binary;
-  private final boolean plain;
+  private final LoadPlan plan;
 
-  RequestBytes(String host, String prefix, LoadPlan plan) {
-    this.host = host;
-    this.prefix = prefix;
-    this.size = plan.size();
-    this.binary = plan.binary();
-    this.plain = plan.plain();
+  RequestBytes(LoadTarget target, LoadPlan plan) {
+    this.host = target.url().getHost() + ":" + target.port();
+    this.prefix = BaseUrl.prefix(target.url());
+    this.plan = plan;
   }
 
-  /// Builds a request that sends a message with random content.
-  byte[] send(
-      RequestSigner from,
-      Address to,
-      WriteConcern concern,
-      SplittableRandom random,
-      long timestamp) {
-    String text = binary ? "" : randomText(random);
-    Bytes control = binary ? randomBytes(random) : Bytes.EMPTY;
-    int type = binary ? BINARY_TYPE : 0;
-    Signed signed =
-        from.record(timestamp, unsigned -> Message.dialog(to, type, text, control, unsigned))
-            .signed();
-    String path = "/dialogs/" + to + (binary ? "/control" : "/messages");
+  /// Builds a request that sends a message. Like an encrypted one, it has no text, and random bytes
+  /// in `control`.
+  byte[] send(Membership from, WriteConcern concern, SplittableRandom random, long timestamp) {
+    byte[] ciphertext = new byte[plan.size()];
+    random.nextBytes(ciphertext);
+    Bytes control = Bytes.of(ciphertext);
+    Message message =
+        from.user()
+            .record(
+                timestamp,
+                signed ->
+                    switch (from.chat()) {
+                      case Recipient.Peer(var peer) -> Message.dialog(peer, 0, "", control, signed);
+                      case Recipient.Group(var chat) ->
+                          Message.group(chat, ChatKind.GROUP, 0, "", control, signed);
+                    });
     String body =
-        binary
-            ? "{\"msg_type\":" + type + ",\"control\":\"" + base64(control) + "\"}"
-            : "{\"text\":\"" + text + "\"}";
-    return request("POST", path + concern.query(), signed, body);
+        "{\"text\":\"\",\"control\":\"" + Base64.getEncoder().encodeToString(ciphertext) + "\"}";
+    String path = from.chat().path() + "/messages" + concern.query();
+    return request("POST", path, message.signed(), body);
   }
 
-  /// Builds a request for the latest 50 messages with `peer`.
-  byte[] latest(RequestSigner user, Address peer, long timestamp) {
-    return get(user, "/dialogs/" + peer + "/messages?limit=50", timestamp);
+  /// Builds a request that creates a group and adds its members.
+  byte[] create(LoadChats.Group group, long timestamp) {
+    RequestSigner creator = group.members().getFirst();
+    MemberOp op =
+        creator.record(
+            timestamp, signed -> MemberOp.create(ChatKind.GROUP, group.nonce(), "", signed));
+    JsonWriter json = new JsonWriter(4_096).object().name("ops").array();
+    SubmittedOpJson.write(json, op);
+    for (RequestSigner member : group.members().subList(1, group.members().size())) {
+      MemberOp previous = op;
+      op = creator.record(timestamp, signed -> add(member, previous, signed));
+      SubmittedOpJson.write(json, op);
+    }
+    String path = "/groups/" + op.chat() + "/ops";
+    return signed(creator, "POST", path, json.endArray().end().toString(), timestamp);
+  }
+
+  private static MemberOp add(RequestSigner member, MemberOp previous, Signed signed) {
+    return MemberOp.of(
+        previous.chat(),
+        member.address(),
+        OpType.ADD,
+        Role.MEMBER,
+        ChatKind.GROUP,
+        Bytes.EMPTY,
+        "",
+        List.of(previous.key()),
+        signed);
+  }
+
+  /// Builds a request for the latest page of a chat.
+  byte[] latest(Membership reader, long timestamp) {
+    String path = reader.chat().path() + "/messages?limit=" + LoadPlan.PAGE;
+    return signed(reader.user(), "GET", path, "", timestamp);
   }
 
   byte[] inbox(RequestSigner user, long timestamp) {
-    return get(user, "/conversations?limit=" + LoadPlan.INBOX_LINES, timestamp);
+    return signed(user, "GET", "/conversations?limit=" + LoadPlan.INBOX_LINES, "", timestamp);
   }
 
-  private byte[] get(RequestSigner user, String path, long timestamp) {
-    return request("GET", path, user.request("GET", path, timestamp, NO_BODY), null);
+  private byte[] signed(
+      RequestSigner user, String method, String path, String body, long timestamp) {
+    byte[] content = body.getBytes(StandardCharsets.US_ASCII);
+    return request(method, path, user.request(method, path, timestamp, content), body);
   }
 
-  private byte[] request(String method, String path, Signed signed, @Nullable String body) {
-    StringBuilder text = new StringBuilder(600 + (body == null ? 0 : body.length()));
-    text.append(method)
-        .append(' ')
-        .append(prefix)
-        .append(path)
-        .append(" HTTP/1.1\r\nHost: ")
-        .append(host);
+  private byte[] request(String method, String path, Signed signed, String body) {
+    StringBuilder text = new StringBuilder(1_024 + body.length());
+    text.append(method).append(' ').append(prefix).append(path).append(" HTTP/1.1\r\n");
+    text.append("Host: ").append(host).append("\r\n").append(BROWSER_HEADERS);
+    text.append("Accept-Encoding: ").append(plan.acceptEncoding());
     text.append("\r\nX-User: ").append(signed.author());
     text.append("\r\nX-Ts: ").append(signed.originTs());
     text.append("\r\nX-Node: ").append(signed.origin());
     text.append("\r\nX-Sig: ").append(signed.requireSignature().toHex());
     text.append("\r\nX-Sig-Version: ").append(signed.version());
-    if (!plain) {
-      text.append("\r\nAccept-Encoding: ").append(BROWSER_ENCODINGS);
-    }
-    if (body != null) {
+    if (!body.isEmpty()) {
       text.append("\r\nContent-Type: application/json\r\nContent-Length: ").append(body.length());
     }
-    text.append("\r\n\r\n").append(body == null ? "" : body);
+    text.append("\r\n\r\n").append(body);
     return text.toString().getBytes(StandardCharsets.US_ASCII);
-  }
-
-  private String randomText(SplittableRandom random) {
-    char[] text = new char[size];
-    for (int i = 0; i < size; i++) {
-      text[i] = LETTERS[random.nextInt(LETTERS.length)];
-    }
-    return new String(text);
-  }
-
-  private Bytes randomBytes(SplittableRandom random) {
-    byte[] bytes = new byte[size];
-    for (int i = 0; i < size; i++) {
-      bytes[i] = (byte) random.nextInt();
-    }
-    return Bytes.of(bytes);
-  }
-
-  private static String base64(Bytes bytes) {
-    return Base64.getEncoder().encodeToString(bytes.view());
   }
 }

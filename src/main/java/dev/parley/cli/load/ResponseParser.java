@@ -2,6 +2,8 @@ package dev.parley.cli.load;
 
 import static java.util.Objects.requireNonNull;
 
+import com.github.luben.zstd.RecyclingBufferPool;
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,8 +36,8 @@ final class ResponseParser {
 
   private static final int MAX_HEAD = 16 * 1024;
   private static final String LENGTH = "\r\ncontent-length:";
-  private static final String GZIP = "\r\ncontent-encoding: gzip\r\n";
-  private static final int MAX_GZIP_BYTES = 8 << 20;
+  private static final Pattern CODING = Pattern.compile("\r\ncontent-encoding: (gzip|zstd)\r\n");
+  private static final int MAX_COMPRESSED_BYTES = 8 << 20;
   private static final int MAX_ERROR_BYTES = 16 * 1024;
   private static final String CLOSE = "\r\nconnection: close\r\n";
   private static final Pattern ERROR_CODE = Pattern.compile("\"code\":\"([a-z_]{1,64})\"");
@@ -45,8 +47,10 @@ final class ResponseParser {
   private int status;
   private long bodyLength;
   private long bodyLeft = -1;
-  private boolean compressed;
   private boolean closing;
+
+  /// The content coding of the body, null if it is not compressed.
+  private @Nullable String coding;
 
   /// The body so far, null unless it is compressed or an error.
   private @Nullable ByteBuffer body;
@@ -65,8 +69,8 @@ final class ResponseParser {
       bodyLeft -= skipped;
       if (bodyLeft == 0) {
         bodyLeft = -1;
-        if (compressed) {
-          decompress(requireNonNull(body).array());
+        if (coding != null) {
+          decompress(coding, requireNonNull(body).array());
         }
         sink.answered(status, errorCode(), bodyLength);
       }
@@ -79,19 +83,23 @@ final class ResponseParser {
   }
 
   private String errorCode() {
-    if (body == null || compressed) {
+    if (body == null || coding != null) {
       return "";
     }
     Matcher code = ERROR_CODE.matcher(new String(body.array(), StandardCharsets.UTF_8));
     return code.find() ? code.group(1) : "";
   }
 
-  /// Fails unless the body has the length and the checksum that it claims.
-  private static void decompress(byte[] body) {
-    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(body), 8_192)) {
+  /// Fails unless the body can be decompressed.
+  private static void decompress(String coding, byte[] body) {
+    InputStream source = new ByteArrayInputStream(body);
+    try (InputStream in =
+        coding.equals("gzip")
+            ? new GZIPInputStream(source, 8_192)
+            : new ZstdInputStreamNoFinalizer(source, RecyclingBufferPool.INSTANCE)) {
       in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException e) {
-      throw new NotHttp("a response is not valid gzip: " + e.getMessage());
+      throw new NotHttp("a response is not valid " + coding + ": " + e.getMessage());
     }
   }
 
@@ -134,12 +142,13 @@ final class ResponseParser {
     bodyLength = bodiless ? 0 : number(text, length + LENGTH.length());
     bodyLeft = status < 200 ? -1 : bodyLength;
     closing = lower.contains(CLOSE);
-    compressed = !bodiless && lower.contains(GZIP);
-    if (compressed && bodyLength > MAX_GZIP_BYTES) {
-      throw new NotHttp("a compressed response is longer than " + MAX_GZIP_BYTES + " bytes");
+    Matcher header = CODING.matcher(lower);
+    coding = !bodiless && header.find() ? header.group(1) : null;
+    if (coding != null && bodyLength > MAX_COMPRESSED_BYTES) {
+      throw new NotHttp("a compressed response is longer than " + MAX_COMPRESSED_BYTES + " bytes");
     }
     boolean isError = status >= 400 && bodyLength <= MAX_ERROR_BYTES;
-    body = compressed || isError ? ByteBuffer.allocate((int) bodyLength) : null;
+    body = coding != null || isError ? ByteBuffer.allocate((int) bodyLength) : null;
   }
 
   private static long number(String text, int from) {

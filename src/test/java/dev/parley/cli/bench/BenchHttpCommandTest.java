@@ -38,10 +38,13 @@ class BenchHttpCommandTest {
   private static Result bench(ClientTestNode target, String... words) {
     List<String> all = new ArrayList<>(List.of("bench", "http", "--seconds", "1"));
     all.addAll(List.of("--warmup", "0", "--connections", "4"));
-    all.addAll(List.of("--chats", "10", "--node", target.url().toString()));
+    all.addAll(List.of("--node", target.url().toString()));
     all.addAll(List.of(words));
     if (!all.contains("--users")) {
       all.addAll(List.of("--users", "20"));
+    }
+    if (!all.contains("--chats")) {
+      all.addAll(List.of("--chats", "10"));
     }
     return new InProcessCli().run(all.toArray(String[]::new));
   }
@@ -85,8 +88,15 @@ class BenchHttpCommandTest {
   }
 
   @Test
-  void binary_messages_are_taken_too() {
-    assertThat(answers(measured("--binary", "--rate", "50"), "202")).isPositive();
+  void a_second_run_sends_to_the_groups_of_the_first() {
+    for (int run = 0; run < 2; run++) {
+      assertThat(answers(measured("--seed", "2", "--rate", "100"), "202")).isEqualTo(100);
+    }
+  }
+
+  @Test
+  void an_encoding_that_is_no_header_value_is_a_usage_error() {
+    assertThat(bench(node, "--accept-encoding", "gzip\r\nX: y").code()).isEqualTo(2);
   }
 
   @Test
@@ -119,7 +129,7 @@ class BenchHttpCommandTest {
   @Test
   void refused_requests_are_reported_instead_of_a_rate(@TempDir Path other) {
     try (ClientTestNode limited = ClientTestNode.limited(other, new RateLimit(5, 5))) {
-      Result result = bench(limited, "--rate", "200");
+      Result result = bench(limited, "--chats", "4", "--rate", "200");
       assertThat(result.code()).isEqualTo(1);
       assertThat(result.out()).contains("429 rate_limited: ").doesNotContain("throughput", "p99");
       assertThat(result.err()).contains("PARLEY_HTTP_LIMITS_IP_RATE=0");
@@ -129,7 +139,7 @@ class BenchHttpCommandTest {
   @Test
   void refused_requests_fail_a_json_report_too(@TempDir Path other) {
     try (ClientTestNode limited = ClientTestNode.limited(other, new RateLimit(5, 5))) {
-      Result result = bench(limited, "--rate", "200", "--json");
+      Result result = bench(limited, "--chats", "4", "--rate", "200", "--json");
       assertThat(result.code()).isEqualTo(1);
       assertThat(run(result, 0).fieldNames()).containsExactly("rate", "statuses", "failures");
       assertThat(run(result, 0).getJsonObject("failures").getLong("429 rate_limited")).isPositive();

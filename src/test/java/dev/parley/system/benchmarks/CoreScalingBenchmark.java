@@ -81,7 +81,7 @@ final class CoreScalingBenchmark {
           rate,
           cpuMicros / count,
           loopCpu.getSum() / count,
-          busiest(times, "writer", 1).getFirst().cpuMicros() / count,
+          ThreadTimes.cpuMicros(times, "writer") / count,
           report.ownMicros().orElseThrow(),
           100.0 * loopCpu.getMin() / loopCpu.getSum(),
           100.0 * loopCpu.getMax() / loopCpu.getSum(),

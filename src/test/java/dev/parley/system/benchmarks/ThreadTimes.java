@@ -59,6 +59,14 @@ final class ThreadTimes implements AutoCloseable {
     return taken;
   }
 
+  /// Sums the CPU time of the threads whose names contain a word.
+  static long cpuMicros(List<Times> threads, String inName) {
+    return threads.stream()
+        .filter(thread -> thread.name().contains(inName))
+        .mapToLong(Times::cpuMicros)
+        .sum();
+  }
+
   @Override
   public void close() throws IOException {
     connector.close();

@@ -1,5 +1,6 @@
 package dev.parley.system.benchmarks.nostr;
 
+import dev.parley.protocol.Bytes;
 import io.vertx.core.Future;
 
 /// A server under the benchmark's load. Requests are signed in advance, so that signing takes no
@@ -23,14 +24,16 @@ interface ComparedServer {
 
   long pid();
 
-  /// Signs a text for one of the chats. The request completes when the server has stored it.
-  Request send(int chat, String text);
+  /// Signs a message for one of the chats. The request completes when the server has stored it.
+  Request send(int chat, Bytes ciphertext);
 
   /// Prepares a read of the latest page of a chat.
-  Request read(int chat);
+  ///
+  /// @param isCompressed whether to offer the compression that Chromium offers for this protocol
+  Request read(int chat, boolean isCompressed);
 
-  /// Signs a text for all listeners.
-  Request broadcast(String text);
+  /// Signs a message for all listeners.
+  Request broadcast(Bytes ciphertext);
 
   /// Connects the listeners, and returns when all are ready for broadcasts.
   Listeners listen(Runnable onDelivery);

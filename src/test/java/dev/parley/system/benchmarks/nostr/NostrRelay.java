@@ -2,6 +2,7 @@ package dev.parley.system.benchmarks.nostr;
 
 import static dev.parley.Wait.await;
 
+import dev.parley.protocol.Bytes;
 import fr.acinq.secp256k1.Secp256k1;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -16,10 +17,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.web3j.crypto.Hash;
 
@@ -35,6 +36,8 @@ final class NostrRelay implements ComparedServer {
   private final WebSocketClient client;
   private final List<Author> authors = Stream.generate(Author::random).limit(CHATS).toList();
   private final List<Connection> connections;
+  private final WebSocketClient compressingClient;
+  private final List<Connection> compressedConnections;
 
   /// Keeps the chats of this run apart from whatever the relay has stored before.
   private final String run = UUID.randomUUID().toString().substring(0, 8);
@@ -42,10 +45,16 @@ final class NostrRelay implements ComparedServer {
   NostrRelay(Vertx vertx, URI url, long pid) {
     this.url = url;
     this.pid = pid;
-    client =
+    WebSocketClientOptions options =
+        new WebSocketClientOptions().setMaxConnections(CONNECTIONS + 2 * LISTENERS);
+    client = vertx.createWebSocketClient(options);
+    compressingClient =
         vertx.createWebSocketClient(
-            new WebSocketClientOptions().setMaxConnections(CONNECTIONS + 2 * LISTENERS));
-    connections = IntStream.range(0, CONNECTIONS).mapToObj(_ -> connect(() -> {})).toList();
+            new WebSocketClientOptions(options)
+                .setTryUsePerMessageCompression(true)
+                .setCompressionAllowClientNoContext(true));
+    connections = connect(client, CONNECTIONS, () -> {});
+    compressedConnections = connect(compressingClient, CONNECTIONS, () -> {});
   }
 
   @Override
@@ -54,15 +63,15 @@ final class NostrRelay implements ComparedServer {
   }
 
   @Override
-  public Request send(int chat, String text) {
-    return publish(authors.get(chat), topic(chat), text);
+  public Request send(int chat, Bytes ciphertext) {
+    return publish(authors.get(chat), topic(chat), ciphertext);
   }
 
   @Override
-  public Request read(int chat) {
+  public Request read(int chat, boolean isCompressed) {
     String query = subscription("page", topic(chat), PAGE);
     return index -> {
-      Connection connection = connections.get(index);
+      Connection connection = (isCompressed ? compressedConnections : connections).get(index);
       return connection
           .request(query)
           .expecting(notes -> notes == PAGE)
@@ -71,21 +80,21 @@ final class NostrRelay implements ComparedServer {
   }
 
   @Override
-  public Request broadcast(String text) {
-    return publish(authors.getFirst(), topic("all"), text);
+  public Request broadcast(Bytes ciphertext) {
+    return publish(authors.getFirst(), topic("all"), ciphertext);
   }
 
   @Override
   public Listeners listen(Runnable onDelivery) {
     String query = subscription("live", topic("all"), 0);
-    List<Connection> listeners =
-        IntStream.range(0, LISTENERS).mapToObj(_ -> connect(onDelivery)).toList();
+    List<Connection> listeners = connect(client, LISTENERS, onDelivery);
     await(Future.all(listeners.stream().map(listener -> listener.request(query)).toList()));
     return () -> Future.all(listeners.stream().map(listener -> listener.socket.close()).toList());
   }
 
-  private Request publish(Author author, String topic, String text) {
-    String frame = JsonArray.of("EVENT", author.sign(topic, text)).encode();
+  private Request publish(Author author, String topic, Bytes ciphertext) {
+    String content = Base64.getEncoder().encodeToString(ciphertext.view());
+    String frame = JsonArray.of("EVENT", author.sign(topic, content)).encode();
     return index -> connections.get(index).request(frame);
   }
 
@@ -98,10 +107,13 @@ final class NostrRelay implements ComparedServer {
         .encode();
   }
 
-  private Connection connect(Runnable onDelivery) {
+  private List<Connection> connect(WebSocketClient through, int count, Runnable onDelivery) {
     WebSocketConnectOptions options = new WebSocketConnectOptions();
     options.setAbsoluteURI(url.toString());
-    return await(client.connect(options).map(socket -> new Connection(socket, onDelivery)));
+    return Stream.generate(
+            () -> await(through.connect(options).map(socket -> new Connection(socket, onDelivery))))
+        .limit(count)
+        .toList();
   }
 
   private record Author(byte[] privateKey, String publicKey) {

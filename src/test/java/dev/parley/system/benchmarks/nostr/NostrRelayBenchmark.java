@@ -2,23 +2,17 @@ package dev.parley.system.benchmarks.nostr;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.cli.load.Samples;
+import dev.parley.system.benchmarks.Comparison;
 import dev.parley.system.fixtures.Benchmarks;
 import dev.parley.system.fixtures.Jar;
 import dev.parley.system.fixtures.JarNode;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import java.io.PrintWriter;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /// Compares a new node with a Nostr relay on the same Linux machine, in alternating rounds, and
 /// prints a Markdown table. Arguments: the relay's URL, its process id, and optionally the number
@@ -33,12 +27,15 @@ final class NostrRelayBenchmark {
   }
 
   private static final List<Step> STEPS =
-      List.of(Workload::sends, Workload::reads, Workload::deliveries);
+      List.of(
+          Workload::sends,
+          Workload::pacedSends,
+          Workload::reads,
+          Workload::pacedReads,
+          Workload::uncompressedReads,
+          Workload::deliveries);
 
-  /// The samples of one figure. Those with the same index are from the same round.
-  private record Row(List<Double> node, List<Double> relay) {}
-
-  private final Map<String, Row> rows = new LinkedHashMap<>();
+  private final Comparison comparison = new Comparison(List.of("relay", "Parley"));
 
   private NostrRelayBenchmark() {}
 
@@ -61,7 +58,7 @@ final class NostrRelayBenchmark {
       await(vertx.close());
       Benchmarks.delete(directory);
     }
-    benchmark.print();
+    benchmark.comparison.print();
   }
 
   private void compare(ComparedServer node, ComparedServer relay, int rounds) throws Exception {
@@ -69,52 +66,14 @@ final class NostrRelayBenchmark {
     Workload.fill(relay);
     for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
       System.err.println(round < 0 ? "warming up" : "round " + (round + 1) + " of " + rounds);
-      // The order alternates, because a server's background work may slow the next one down.
-      boolean nodeFirst = round % 2 == 0;
       for (Step step : STEPS) {
-        Map<String, Double> first = step.run(nodeFirst ? node : relay);
-        Map<String, Double> second = step.run(nodeFirst ? relay : node);
-        if (round >= 0) {
-          record(nodeFirst ? first : second, nodeFirst ? second : first);
-        }
+        comparison.measure(round, List.of(() -> step.run(relay), () -> step.run(node)));
       }
     }
   }
 
   private void recordMemory(long nodePid, long relayPid, String when) throws Exception {
-    record(Workload.memory(nodePid, when), Workload.memory(relayPid, when));
-  }
-
-  private void record(Map<String, Double> node, Map<String, Double> relay) {
-    for (String name : node.keySet()) {
-      Row row = rows.computeIfAbsent(name, _ -> new Row(new ArrayList<>(), new ArrayList<>()));
-      row.node().add(node.get(name));
-      row.relay().add(relay.get(name));
-    }
-  }
-
-  private void print() {
-    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    out.println("| median (range) | Parley | relay | Parley / relay |");
-    out.println("|---|---|---|---|");
-    rows.forEach((name, row) -> {
-      List<Double> ratios =
-          IntStream.range(0, row.node().size())
-              .mapToObj(round -> row.node().get(round) / row.relay().get(round))
-              .toList();
-      out.printf(
-          Locale.ROOT,
-          "| %s | %s | %s | %s |%n",
-          name,
-          cell("%.1f", row.node()),
-          cell("%.1f", row.relay()),
-          cell("%.2f", ratios));
-    });
-  }
-
-  private static String cell(String number, List<Double> values) {
-    Samples samples = new Samples(values);
-    String format = values.size() == 1 ? number : number + " (" + number + " to " + number + ")";
-    return String.format(Locale.ROOT, format, samples.median(), samples.min(), samples.max());
+    comparison.measure(
+        0, List.of(() -> Workload.memory(relayPid, when), () -> Workload.memory(nodePid, when)));
   }
 }

@@ -2,7 +2,9 @@ package dev.parley.system.benchmarks.nostr;
 
 import static dev.parley.Wait.await;
 
+import com.github.luben.zstd.Zstd;
 import dev.parley.base.async.HttpClients;
+import dev.parley.cli.load.LoadPlan;
 import dev.parley.cli.load.LoadReport;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
@@ -15,8 +17,8 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.records.Message;
-import dev.parley.protocol.records.Signed;
 import dev.parley.protocol.records.SigningString;
+import dev.parley.system.fixtures.Benchmarks;
 import dev.parley.system.fixtures.EventListeners;
 import dev.parley.system.fixtures.JarNode;
 import io.vertx.core.Future;
@@ -31,15 +33,21 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.parsetools.RecordParser;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 
 /// An open node without rate limits, and a client of it. A chat is a dialog.
 final class ParleyNode implements ComparedServer {
@@ -78,33 +86,32 @@ final class ParleyNode implements ComparedServer {
   }
 
   @Override
-  public Request send(int chat, String text) {
+  public Request send(int chat, Bytes ciphertext) {
     Address peer = peerIn(chat);
     Message message =
-        users.get(chat).record(now(), signed -> Message.dialog(peer, 0, text, Bytes.EMPTY, signed));
+        users.get(chat).record(now(), signed -> Message.dialog(peer, 0, "", ciphertext, signed));
     return post("/dialogs/" + peer, message);
   }
 
   @Override
-  public Request read(int chat) {
+  public Request read(int chat, boolean isCompressed) {
     RequestOptions request =
-        get(users.get(chat), "/dialogs/" + peerIn(chat) + "/messages?limit=" + PAGE);
+        Benchmarks.signedGet(
+                users.get(chat), "/dialogs/" + peerIn(chat) + "/messages?limit=" + PAGE)
+            .putHeader("Accept-Encoding", isCompressed ? LoadPlan.BROWSER_ENCODINGS : "identity");
     return _ ->
         client
             .request(request)
             .compose(open ->
-                open.send()
-                    .expecting(HttpResponseExpectation.SC_OK)
-                    .compose(HttpClientResponse::body))
-            .map(body -> body.toString(StandardCharsets.ISO_8859_1))
+                open.send().expecting(HttpResponseExpectation.SC_OK).compose(ParleyNode::decode))
             .expecting(body -> MESSAGE.matcher(body).results().count() == PAGE);
   }
 
   @Override
-  public Request broadcast(String text) {
+  public Request broadcast(Bytes ciphertext) {
     Message message =
         broadcaster.record(
-            now(), signed -> Message.group(group, ChatKind.GROUP, 0, text, Bytes.EMPTY, signed));
+            now(), signed -> Message.group(group, ChatKind.GROUP, 0, "", ciphertext, signed));
     return post("/groups/" + group, message);
   }
 
@@ -114,13 +121,35 @@ final class ParleyNode implements ComparedServer {
     for (RequestSigner user : users) {
       await(
           streams
-              .request(get(user, "/events"))
+              .request(Benchmarks.signedGet(user, "/events"))
               .compose(open ->
                   open.send()
                       .expecting(HttpResponseExpectation.SC_OK)
                       .compose(stream -> follow(stream, onDelivery))));
     }
     return streams::close;
+  }
+
+  private static Future<String> decode(HttpClientResponse response) {
+    String coding = Objects.requireNonNullElse(response.getHeader("Content-Encoding"), "identity");
+    return response
+        .body()
+        .map(body ->
+            switch (coding) {
+              case "zstd" -> Zstd.decompress(body.getBytes());
+              // The node uses gzip until it has loaded zstd.
+              case "gzip" -> gunzip(body.getBytes());
+              default -> body.getBytes();
+            })
+        .map(body -> new String(body, StandardCharsets.ISO_8859_1));
+  }
+
+  private static byte[] gunzip(byte[] compressed) {
+    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
+      return in.readAllBytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /// Completes when the stream is ready.
@@ -153,9 +182,11 @@ final class ParleyNode implements ComparedServer {
 
   private Request post(String chatPath, Message message) {
     RequestOptions request =
-        signed(HttpMethod.POST, chatPath + "/messages?wait=committed", message.signed())
+        Benchmarks.signedRequest(
+                HttpMethod.POST, chatPath + "/messages?wait=committed", message.signed())
             .putHeader("Content-Type", "application/json");
-    String body = JsonObject.of("text", message.text()).encode();
+    String control = Base64.getEncoder().encodeToString(message.control().view());
+    String body = JsonObject.of("text", "", "control", control).encode();
     return _ ->
         client
             .request(request)
@@ -163,21 +194,6 @@ final class ParleyNode implements ComparedServer {
                 open.send(body)
                     .expecting(HttpResponseExpectation.SC_CREATED)
                     .compose(HttpClientResponse::body));
-  }
-
-  private static RequestOptions get(RequestSigner user, String path) {
-    return signed(HttpMethod.GET, path, user.request("GET", path, now(), new byte[0]));
-  }
-
-  private static RequestOptions signed(HttpMethod method, String path, Signed signed) {
-    return new RequestOptions()
-        .setMethod(method)
-        .setURI(path)
-        .putHeader("X-User", signed.author().toString())
-        .putHeader("X-Ts", Long.toString(signed.originTs()))
-        .putHeader("X-Node", signed.origin().toString())
-        .putHeader("X-Sig", signed.requireSignature().toHex())
-        .putHeader("X-Sig-Version", Integer.toString(signed.version()));
   }
 
   private HttpClient httpClient(int connections) {

@@ -7,6 +7,7 @@ import static dev.parley.system.benchmarks.nostr.ComparedServer.LISTENERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
+import dev.parley.protocol.Bytes;
 import dev.parley.system.benchmarks.nostr.ComparedServer.Listeners;
 import dev.parley.system.benchmarks.nostr.ComparedServer.Request;
 import io.vertx.core.Future;
@@ -14,7 +15,7 @@ import io.vertx.core.Promise;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.HdrHistogram.ConcurrentHistogram;
@@ -32,10 +34,13 @@ import org.HdrHistogram.Histogram;
 /// The load that both servers get. Each step returns its figures by their names.
 final class Workload {
 
-  private static final int SENDS = 30_000;
-  private static final int READS = 6_000;
-  private static final int BROADCASTS = 60;
-  private static final int TEXT_BYTES = 256;
+  private static final int SENDS = 10_000;
+  private static final int READS = 3_000;
+  private static final int PACED_SECONDS = 3;
+  private static final int SEND_RATE = 1_000;
+  private static final int READ_RATE = 300;
+  private static final int BROADCASTS = 40;
+  private static final int CIPHERTEXT_BYTES = 256;
 
   /// A pause before each broadcast, so that no server can deliver two of them in one write.
   private static final int BROADCAST_PAUSE_MS = 20;
@@ -50,11 +55,24 @@ final class Workload {
   }
 
   static Map<String, Double> sends(ComparedServer server) {
-    return closedLoop(server, "send", SENDS, index -> server.send(index % CHATS, randomText()));
+    return closedLoop(server, "send", SENDS, index -> server.send(index % CHATS, ciphertext()));
   }
 
   static Map<String, Double> reads(ComparedServer server) {
-    return closedLoop(server, "read", READS, index -> server.read(index % CHATS));
+    return closedLoop(server, "read", READS, index -> server.read(index % CHATS, true));
+  }
+
+  static Map<String, Double> uncompressedReads(ComparedServer server) {
+    return closedLoop(
+        server, "uncompressed read", READS, index -> server.read(index % CHATS, false));
+  }
+
+  static Map<String, Double> pacedSends(ComparedServer server) {
+    return paced(server, "send", SEND_RATE, index -> server.send(index % CHATS, ciphertext()));
+  }
+
+  static Map<String, Double> pacedReads(ComparedServer server) {
+    return paced(server, "read", READ_RATE, index -> server.read(index % CHATS, true));
   }
 
   /// Sends each broadcast when all listeners have the previous one.
@@ -70,7 +88,7 @@ final class Workload {
     long cpuBefore = cpuMicros(server);
     for (int i = 0; i < BROADCASTS; i++) {
       Thread.sleep(BROADCAST_PAUSE_MS);
-      Request broadcast = server.broadcast(randomText());
+      Request broadcast = server.broadcast(ciphertext());
       sentNanos.set(System.nanoTime());
       await(broadcast.send(0));
       assertThat(delivered.tryAcquire(LISTENERS, Wait.LIMIT.toSeconds(), TimeUnit.SECONDS))
@@ -113,6 +131,26 @@ final class Workload {
     return figures;
   }
 
+  /// Gives both servers the same rate, since the cost of a request depends on how many are batched.
+  private static Map<String, Double> paced(
+      ComparedServer server, String name, int rate, IntFunction<Request> prepare) {
+    List<Request> requests =
+        IntStream.range(0, rate * PACED_SECONDS).parallel().mapToObj(prepare).toList();
+    List<Future<?>> responses = new ArrayList<>();
+    long cpuBefore = cpuMicros(server);
+    long start = System.nanoTime();
+    for (int i = 0; i < requests.size(); i++) {
+      LockSupport.parkNanos(start + i * 1_000_000_000L / rate - System.nanoTime());
+      if (i >= CONNECTIONS) {
+        await(responses.get(i - CONNECTIONS));
+      }
+      responses.add(requests.get(i).send(i % CONNECTIONS));
+    }
+    await(Future.all(responses));
+    double micros = (double) (cpuMicros(server) - cpuBefore) / requests.size();
+    return Map.of("CPU per " + name + " at " + rate + " a second, µs", micros);
+  }
+
   private static void sendNext(Queue<Request> requests, int connection, Promise<Void> drained) {
     Request request = requests.poll();
     if (request == null) {
@@ -135,9 +173,9 @@ final class Workload {
     return Long.parseLong(line.replaceAll("\\D", "")) / 1024.0;
   }
 
-  private static String randomText() {
-    byte[] noise = new byte[TEXT_BYTES * 3 / 4];
+  private static Bytes ciphertext() {
+    byte[] noise = new byte[CIPHERTEXT_BYTES];
     ThreadLocalRandom.current().nextBytes(noise);
-    return Base64.getEncoder().encodeToString(noise);
+    return Bytes.of(noise);
   }
 }
