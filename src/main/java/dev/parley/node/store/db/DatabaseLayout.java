@@ -35,6 +35,12 @@ public record DatabaseLayout(
     /// The length of the key prefix for the bloom filter; 0 for none.
     int prefixLength();
 
+    /// The length of the key prefix whose rows are written next to each other; 0 for none. The
+    /// memtable remembers the last position for each such prefix, which saves it a search.
+    default int insertHintLength() {
+      return 0;
+    }
+
     /// Whether this column family is rebuilt at startup if it is corrupt.
     default boolean isRebuiltAtStart() {
       return false;

@@ -3,7 +3,9 @@ package dev.parley.node.store.db;
 import dev.parley.node.store.db.DatabaseLayout.Family;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractImmutableNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -97,9 +99,9 @@ final class DatabaseSettings implements AutoCloseable {
   /// @param uncompacted column families with corrupt tables: compacting one would stop all writes
   List<ColumnFamilyDescriptor> columns(DatabaseLayout layout, Set<String> uncompacted) {
     List<ColumnFamilyDescriptor> columns = new ArrayList<>();
-    columns.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, column(0)));
+    columns.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, column(null)));
     for (Family family : layout.families()) {
-      ColumnFamilyOptions column = column(family.prefixLength());
+      ColumnFamilyOptions column = column(family);
       if (uncompacted.contains(family.columnName())) {
         column
             .setDisableAutoCompactions(true)
@@ -113,7 +115,9 @@ final class DatabaseSettings implements AutoCloseable {
     return columns;
   }
 
-  ColumnFamilyOptions column(int prefixLength) {
+  /// @param family null for RocksDB's default column family, or one that is no longer used
+  ColumnFamilyOptions column(@Nullable Family family) {
+    int prefixLength = family == null ? 0 : family.prefixLength();
     BlockBasedTableConfig table =
         new BlockBasedTableConfig()
             .setBlockCache(cache)
@@ -129,7 +133,7 @@ final class DatabaseSettings implements AutoCloseable {
             .setFilterPolicy(own(new BloomFilter(BLOOM_BITS)))
             .setWholeKeyFiltering(true);
     ColumnFamilyOptions column =
-        new ColumnFamilyOptions()
+        withInsertHints(family == null ? 0 : family.insertHintLength())
             .setTableFormatConfig(table)
             .setWriteBufferSize(Math.min(LARGEST_MEMTABLE, options.writeBufferBytes() / 2))
             .setLevelCompactionDynamicLevelBytes(true)
@@ -145,6 +149,17 @@ final class DatabaseSettings implements AutoCloseable {
           .setMemtableWholeKeyFiltering(true);
     }
     return own(column);
+  }
+
+  private static ColumnFamilyOptions withInsertHints(int prefixLength) {
+    if (prefixLength == 0) {
+      return new ColumnFamilyOptions();
+    }
+    // The Java binding has no setter for this option.
+    Properties option = new Properties();
+    option.put(
+        "memtable_insert_with_hint_prefix_extractor", "rocksdb.CappedPrefix." + prefixLength);
+    return ColumnFamilyOptions.getColumnFamilyOptionsFromProps(option);
   }
 
   @Override

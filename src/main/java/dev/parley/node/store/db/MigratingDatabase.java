@@ -134,8 +134,7 @@ public final class MigratingDatabase implements AutoCloseable {
   private ColumnFamilyDescriptor describe(String column) {
     Family family = newest.family(column);
     return new ColumnFamilyDescriptor(
-        column.getBytes(StandardCharsets.US_ASCII),
-        settings.column(family == null ? 0 : family.prefixLength()));
+        column.getBytes(StandardCharsets.US_ASCII), settings.column(family));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.parley.node.store.rows;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.protocol.Address;
@@ -12,7 +13,14 @@ final class AuthorChanges {
 
   private static final byte[] NOTHING = {};
 
+  private static final int CACHED_AUTHORS = 10_000;
+
   private final AuthorBytes stored;
+
+  /// The stored sums of recent authors. A lookup in the memtable is slow, since that keeps every
+  /// version of a sum.
+  private final Map<Address, Long> sums = new BoundedMap<>(CACHED_AUTHORS);
+
   private Map<Address, Long> changes = new HashMap<>();
 
   AuthorChanges(Database database) {
@@ -25,7 +33,7 @@ final class AuthorChanges {
 
   /// The bytes of an author when the batch is written.
   long bytesOf(Address author) {
-    return stored.of(author) + changes.getOrDefault(author, 0L);
+    return sums.computeIfAbsent(author, stored::of) + changes.getOrDefault(author, 0L);
   }
 
   /// Adds the new sums to the batch, so that they are written atomically with the records.
@@ -53,8 +61,9 @@ final class AuthorChanges {
   }
 
   private void change(Batch batch, Address author, long change) throws RocksDBException {
-    long before = stored.of(author);
+    long before = sums.computeIfAbsent(author, stored::of);
     long after = Math.max(0, before + change);
+    sums.put(author, after);
     boolean moves = AuthorKeys.sizeClass(before) != AuthorKeys.sizeClass(after);
     if (moves && before > 0) {
       batch.delete(Column.AUTHORS, AuthorKeys.rank(author, before));
@@ -67,6 +76,11 @@ final class AuthorChanges {
     if (moves) {
       batch.put(Column.AUTHORS, AuthorKeys.rank(author, after), NOTHING);
     }
+  }
+
+  /// Clears the cache after a failed write, whose sums it may contain.
+  void forget() {
+    sums.clear();
   }
 
   void clear() {

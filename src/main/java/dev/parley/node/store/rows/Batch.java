@@ -168,6 +168,9 @@ public final class Batch implements AutoCloseable {
       if (anyFile || !files.isEmpty()) {
         filesListener.accept(new FilesChanged(anyFile ? List.of() : List.copyOf(files)));
       }
+    } catch (RocksDBException | RuntimeException e) {
+      authors.forget();
+      throw e;
     } finally {
       clear();
     }

@@ -1,5 +1,6 @@
 package dev.parley.node.store.rows;
 
+import dev.parley.protocol.Address;
 import dev.parley.node.store.db.DatabaseLayout;
 import dev.parley.node.store.db.DatabaseLayout.Family;
 import dev.parley.node.store.inbox.InboxKeys;
@@ -57,6 +58,15 @@ public enum Column implements Family {
   @Override
   public int prefixLength() {
     return prefixLength;
+  }
+
+  @Override
+  public int insertHintLength() {
+    return switch (this) {
+      case MESSAGES -> MessageKeys.PREFIX_LENGTH;
+      case AUTHORS -> 1 + Address.LENGTH;
+      default -> 0;
+    };
   }
 
   @Override

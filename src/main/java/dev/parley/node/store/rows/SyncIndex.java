@@ -31,8 +31,8 @@ public final class SyncIndex {
 
   private static final Logger LOG = LoggerFactory.getLogger(SyncIndex.class);
 
-  /// A checkpoint follows this many changes, and takes about a millisecond.
-  static final int CHECKPOINT_AFTER = 256;
+  /// A checkpoint follows this many changes, and takes a few milliseconds.
+  static final int CHECKPOINT_AFTER = 1_024;
 
   /// The journal is truncated less often, since each range deletion slows down later reads.
   static final int TRUNCATE_AFTER = 65_536;

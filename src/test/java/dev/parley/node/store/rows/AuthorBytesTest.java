@@ -3,6 +3,7 @@ package dev.parley.node.store.rows;
 import static dev.parley.node.store.RecordFactory.NOW;
 import static dev.parley.node.store.RecordFactory.user;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
@@ -10,6 +11,7 @@ import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.RecordFactory;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.TestStore;
+import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.rows.AuthorBytes.Sum;
 import dev.parley.protocol.Address;
@@ -73,6 +75,20 @@ class AuthorBytesTest {
     }
     assertThat(authors.of(alice)).isEqualTo(600 + 512 + 512);
     assertThat(store.verify()).isEmpty();
+  }
+
+  @Test
+  void the_bytes_of_a_failed_write_are_not_counted() throws RocksDBException {
+    store.local(message(alice, 88, NOW));
+    Message lost = message(alice, 1_000, NOW).withHlc(Hlc.of(NOW, 9));
+
+    try (Database readOnly = Database.openReadOnly(store.options, Column.LAYOUT);
+        Batch batch = new Batch(readOnly, SyncIndex.open(readOnly), new RecentMessagesCache())) {
+      batch.index(lost, MessageKeys.indexed(lost), 0);
+      assertThatThrownBy(batch::write).isInstanceOf(RocksDBException.class);
+
+      assertThat(batch.bytesOf(alice)).isEqualTo(600);
+    }
   }
 
   @Test
