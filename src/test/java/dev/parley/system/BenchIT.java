@@ -4,13 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.cli.load.LoadPlan;
+import dev.parley.cli.load.LoadReport;
+import dev.parley.cli.load.LoadRun;
+import dev.parley.cli.load.LoadTarget;
 import dev.parley.cli.load.TemporaryCertificate;
+import dev.parley.client.WriteConcern;
 import dev.parley.system.fixtures.Benchmarks;
 import dev.parley.system.fixtures.Jar;
 import dev.parley.system.fixtures.JarNode;
 import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,6 +44,23 @@ class BenchIT {
     assertThat(report.getString("node_command"))
         .contains("-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1");
     assertThat(report.getJsonArray("runs").getJsonObject(0).getDouble("recovery_us")).isPositive();
+  }
+
+  @Test
+  void a_prefill_over_tls_sends_each_message_once() throws Exception {
+    TemporaryCertificate certificate = TemporaryCertificate.create(directory);
+    Map<String, String> settings = new HashMap<>(certificate.nodeSettings());
+    settings.putAll(LoadReport.LIMITS_OFF);
+    try (JarNode node = JarNode.in(directory, settings)) {
+      LoadPlan plan = Benchmarks.plan(LoadPlan.Mode.READS, WriteConcern.ACCEPTED, 2, 4, "gzip");
+      LoadTarget target =
+          new LoadTarget(
+              node.httpsUrl(), node.id(), certificate.clientContext(), OptionalLong.empty());
+
+      new LoadRun(plan, target, new PrintWriter(Writer.nullWriter())).prefill();
+
+      assertThat(node.messages()).as("with the one that commits").isEqualTo(plan.prefill() + 1);
+    }
   }
 
   @Test

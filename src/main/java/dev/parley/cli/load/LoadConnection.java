@@ -7,34 +7,32 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// One keep-alive connection with a bounded number of requests in flight.
+/// One keep-alive connection with at most one request in flight. Browsers do not pipeline, and the
+/// node's HTTPS port disconnects clients that do.
 final class LoadConnection {
 
   private final SocketChannel channel;
   private final SelectionKey key;
   private final ResponseParser parser = new ResponseParser();
 
-  /// When each request in flight was due, the oldest at `first`.
-  private final long[] due;
-
   private final @Nullable TlsCodec tls;
 
-  private int first;
-  private int inFlight;
+  private boolean awaitsResponse;
+
+  /// When the request in flight was due.
+  private long dueNanos;
+
   private @Nullable ByteBuffer unwritten;
 
-  private LoadConnection(
-      SocketChannel channel, SelectionKey key, @Nullable TlsCodec tls, int depth) {
+  private LoadConnection(SocketChannel channel, SelectionKey key, @Nullable TlsCodec tls) {
     this.tls = tls;
     this.channel = channel;
     this.key = key;
-    due = new long[depth];
   }
 
-  static LoadConnection open(LoadTarget target, Selector selector, int depth) throws IOException {
+  static LoadConnection open(LoadTarget target, Selector selector) throws IOException {
     SocketChannel channel =
         SocketChannel.open(new InetSocketAddress(target.url().getHost(), target.port()));
     try {
@@ -45,7 +43,7 @@ final class LoadConnection {
       }
       channel.configureBlocking(false);
       SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
-      LoadConnection connection = new LoadConnection(channel, key, tls, depth);
+      LoadConnection connection = new LoadConnection(channel, key, tls);
       key.attach(connection);
       return connection;
     } catch (IOException e) {
@@ -54,16 +52,17 @@ final class LoadConnection {
     }
   }
 
-  boolean hasRoom() {
-    return inFlight < due.length && unwritten == null;
+  boolean isIdle() {
+    return !awaitsResponse && unwritten == null;
   }
 
-  int inFlight() {
-    return inFlight;
+  boolean awaitsResponse() {
+    return awaitsResponse;
   }
 
   void send(byte[] request, long dueNanos) throws IOException {
-    due[(first + inFlight++) % due.length] = dueNanos;
+    this.dueNanos = dueNanos;
+    awaitsResponse = true;
     ByteBuffer bytes =
         tls == null ? ByteBuffer.wrap(request) : tls.encrypt(ByteBuffer.wrap(request));
     channel.write(bytes);
@@ -93,17 +92,16 @@ final class LoadConnection {
     parser.feed(
         buffer,
         (status, errorCode, bytes) -> {
-          if (inFlight == 0) {
+          if (!awaitsResponse) {
             throw new ResponseParser.NotHttp("unsolicited response");
           }
-          recorder.answered(due[first], now, status, errorCode, bytes);
-          first = (first + 1) % due.length;
-          inFlight--;
+          recorder.answered(dueNanos, now, status, errorCode, bytes);
+          awaitsResponse = false;
         });
     return open && !parser.isFinished();
   }
 
-  /// Closes the connection, and counts the requests in flight as unanswered.
+  /// Closes the connection, and counts a request in flight as unanswered.
   void close(LatencyRecorder recorder) {
     key.cancel();
     try {
@@ -111,10 +109,9 @@ final class LoadConnection {
     } catch (IOException _) {
       // A failed close is ignored, since the connection is being discarded.
     }
-    for (int i = 0; i < inFlight; i++) {
-      recorder.unanswered(due[(first + i) % due.length]);
+    if (awaitsResponse) {
+      recorder.unanswered(dueNanos);
+      awaitsResponse = false;
     }
-    inFlight = 0;
-    Arrays.fill(due, 0);
   }
 }

@@ -29,7 +29,6 @@ final class LoadLoop implements AutoCloseable {
   private final LoadTarget target;
   private final RequestSupply supply;
   private final LatencyRecorder recorder;
-  private final int depth;
   private final Selector selector = Selector.open();
   private final List<LoadConnection> connections = new ArrayList<>();
   private final Deque<LoadConnection> idle = new ArrayDeque<>();
@@ -41,18 +40,11 @@ final class LoadLoop implements AutoCloseable {
   private long sent;
   private ResponseParser.@Nullable NotHttp notHttp;
 
-  /// @param depth how many requests may be in flight on one connection
-  LoadLoop(
-      LoadTarget target,
-      int connectionCount,
-      int depth,
-      RequestSupply supply,
-      LatencyRecorder recorder)
+  LoadLoop(LoadTarget target, int connectionCount, RequestSupply supply, LatencyRecorder recorder)
       throws IOException {
     this.target = target;
     this.supply = supply;
     this.recorder = recorder;
-    this.depth = depth;
     try {
       for (int i = 0; i < connectionCount; i++) {
         connect();
@@ -64,7 +56,7 @@ final class LoadLoop implements AutoCloseable {
   }
 
   private void connect() throws IOException {
-    LoadConnection connection = LoadConnection.open(target, selector, depth);
+    LoadConnection connection = LoadConnection.open(target, selector);
     connections.add(connection);
     idle.add(connection);
   }
@@ -113,9 +105,6 @@ final class LoadLoop implements AutoCloseable {
       sent++;
       try {
         connection.send(request, dueNanos);
-        if (connection.hasRoom()) {
-          idle.add(connection);
-        }
       } catch (IOException _) {
         replace(connection);
       }
@@ -148,14 +137,14 @@ final class LoadLoop implements AutoCloseable {
 
   private void ready(SelectionKey key) {
     LoadConnection connection = (LoadConnection) key.attachment();
-    boolean hadRoom = connection.hasRoom();
+    boolean wasIdle = connection.isIdle();
     try {
       if (key.isWritable()) {
         connection.writeRest();
       }
       if (key.isReadable() && !connection.read(buffer, recorder)) {
         replace(connection);
-      } else if (!hadRoom && connection.hasRoom()) {
+      } else if (!wasIdle && connection.isIdle()) {
         idle.add(connection);
       }
     } catch (ResponseParser.NotHttp e) {
@@ -182,7 +171,7 @@ final class LoadLoop implements AutoCloseable {
   }
 
   private void drain(long deadline) throws IOException {
-    while (connections.stream().anyMatch(connection -> connection.inFlight() > 0)
+    while (connections.stream().anyMatch(LoadConnection::awaitsResponse)
         && System.nanoTime() < deadline) {
       selector.select(this::ready, 100);
     }

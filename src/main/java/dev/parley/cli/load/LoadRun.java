@@ -19,7 +19,6 @@ import java.util.stream.IntStream;
 /// Load on one node: prefill, warm-up, and any number of measurements.
 public final class LoadRun {
 
-  private static final int PREFILL_DEPTH = 4;
   private static final int INBOX_USERS = 8;
   private static final int LEAD_IN_SECONDS = 2;
   private static final int SENDS_PER_NEW_DIALOG = 100;
@@ -115,7 +114,7 @@ public final class LoadRun {
           node.sample(recorder.inWindow());
           self.sample(recorder.inWindow());
         };
-    try (LoadLoop loop = new LoadLoop(target, plan.connections(), 1, supply, recorder)) {
+    try (LoadLoop loop = new LoadLoop(target, plan.connections(), supply, recorder)) {
       long start = System.nanoTime();
       long from = start + TimeUnit.SECONDS.toNanos(leadIn);
       long to = from + TimeUnit.SECONDS.toNanos(seconds);
@@ -137,8 +136,7 @@ public final class LoadRun {
       LatencyRecorder recorder = new LatencyRecorder();
       try (RequestSupply supply =
               supply(missing, (index, timestamp) -> signer.sign(offset + index, timestamp));
-          LoadLoop loop =
-              new LoadLoop(target, plan.connections(), PREFILL_DEPTH, supply, recorder)) {
+          LoadLoop loop = new LoadLoop(target, plan.connections(), supply, recorder)) {
         loop.run(
             System.nanoTime(),
             Long.MAX_VALUE,
@@ -172,7 +170,7 @@ public final class LoadRun {
     for (int attempt = 1; ; attempt++) {
       LatencyRecorder recorder = new LatencyRecorder();
       try (RequestSupply one = supply(1, signer);
-          LoadLoop loop = new LoadLoop(target, 1, 1, one, recorder)) {
+          LoadLoop loop = new LoadLoop(target, 1, one, recorder)) {
         loop.run(System.nanoTime(), Long.MAX_VALUE, 0, () -> {});
       }
       if (recorder.count(TOO_MANY_REQUESTS) == 0 || attempt == MAX_ATTEMPTS) {
