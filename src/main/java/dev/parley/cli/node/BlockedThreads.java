@@ -1,11 +1,11 @@
 package dev.parley.cli.node;
 
+import dev.parley.base.LogThrottle;
 import dev.parley.base.netty.ThreadChecker;
 import io.vertx.core.Vertx;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,9 +17,7 @@ final class BlockedThreads {
   /// The shortest blocking that is logged. Shorter ones appear only in the metrics.
   private static final long MIN_DELAY = TimeUnit.SECONDS.toNanos(1);
 
-  private static final long INTERVAL = TimeUnit.MINUTES.toNanos(1);
-
-  private final AtomicLong lastWarning = new AtomicLong(System.nanoTime() - INTERVAL);
+  private final LogThrottle warnings = LogThrottle.oncePerMinute();
 
   BlockedThreads() {}
 
@@ -32,9 +30,7 @@ final class BlockedThreads {
       String stack = Arrays.toString(thread.getStackTrace());
       LOG.debug("{} is blocked in {}", thread.getName(), stack);
     }
-    long now = System.nanoTime();
-    long last = lastWarning.get();
-    if (nanos < MIN_DELAY || now - last < INTERVAL || !lastWarning.compareAndSet(last, now)) {
+    if (nanos < MIN_DELAY || !warnings.tryAcquire()) {
       return;
     }
     double seconds = nanos / 1e9;

@@ -1,5 +1,6 @@
 package dev.parley.node.files;
 
+import dev.parley.base.LogThrottle;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.FilesChanged;
 import dev.parley.node.bus.LiveFile;
@@ -41,8 +42,6 @@ public final class FilesVerticle extends VerticleBase {
   /// restart.
   private static final Duration RARE_SYNC = Duration.ofSeconds(30);
 
-  private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(10);
-
   private final Addresses addresses;
   private final FileStore files;
   private final Liveness liveness;
@@ -58,7 +57,7 @@ public final class FilesVerticle extends VerticleBase {
   private int queued;
   private long queuedBytes;
   private boolean stopping;
-  private long quietUntilNanos = System.nanoTime();
+  private final LogThrottle failureLog = new LogThrottle(Duration.ofMinutes(10));
 
   FilesVerticle(
       Addresses addresses, FileStore files, Liveness liveness, Duration sync, Duration wait) {
@@ -202,8 +201,7 @@ public final class FilesVerticle extends VerticleBase {
       message.fail(refusal.ordinal(), cause.getMessage());
       return;
     }
-    if (System.nanoTime() - quietUntilNanos >= 0) {
-      quietUntilNanos = System.nanoTime() + QUIET_NANOS;
+    if (failureLog.tryAcquire()) {
       LOG.error("cannot read or write a file: {}", cause.toString());
     }
     message.fail(

@@ -2,6 +2,7 @@ package dev.parley.node.gossip;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.base.LogThrottle;
 import dev.parley.base.MalformedException;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.pubsub.PubSubMessage;
@@ -16,7 +17,6 @@ import io.vertx.core.Future;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -33,13 +33,11 @@ final class RecordValidator {
   /// clock skew.
   private static final long FRESH_MILLIS = 120_000;
 
-  private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
-
   private final RecordVerifier verifier;
   private final MeshQueries queries;
   private final GossipCounters counters;
   private final Consumer<PubSubMessage> fromOrigin;
-  private long warnedAt = System.nanoTime() - WARNING_INTERVAL_NANOS;
+  private final LogThrottle failureLog = LogThrottle.oncePerMinute();
 
   /// @param fromOrigin called with each accepted message whose sender is the origin of its records
   RecordValidator(
@@ -88,9 +86,7 @@ final class RecordValidator {
   private void report(Throwable failure) {
     boolean isOverload =
         failure instanceof RejectedExecutionException || Refusal.of(failure) == Refusal.OVERLOADED;
-    long now = System.nanoTime();
-    if (!isOverload && now - warnedAt >= WARNING_INTERVAL_NANOS) {
-      warnedAt = now;
+    if (!isOverload && failureLog.tryAcquire()) {
       LOG.warn("cannot validate a gossip message", failure);
     } else {
       LOG.debug("a message was not validated: {}", failure.toString());

@@ -1,11 +1,11 @@
 package dev.parley.node.push;
 
+import dev.parley.base.LogThrottle;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,14 +16,12 @@ final class LimitedQueue<T> {
 
   private static final Logger LOG = LoggerFactory.getLogger(LimitedQueue.class);
 
-  private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
-
   private final int maxRunning;
   private final Function<T, Future<?>> task;
   private final Set<T> waiting = new LinkedHashSet<>();
   private int running;
   private boolean starting;
-  private long loggedAt = System.nanoTime() - LOG_INTERVAL_NANOS;
+  private final LogThrottle failureLog = LogThrottle.oncePerMinute();
 
   LimitedQueue(int maxRunning, Function<T, Future<?>> task) {
     this.maxRunning = maxRunning;
@@ -59,9 +57,7 @@ final class LimitedQueue<T> {
 
   /// Logs a failure. A store that is overloaded or unavailable reports that itself.
   private void log(Throwable failure) {
-    long now = System.nanoTime();
-    if (!(failure instanceof ReplyException) && now - loggedAt >= LOG_INTERVAL_NANOS) {
-      loggedAt = now;
+    if (!(failure instanceof ReplyException) && failureLog.tryAcquire()) {
       LOG.error("cannot process a push notification", failure);
     } else {
       LOG.debug("cannot process a push notification: {}", failure.toString());

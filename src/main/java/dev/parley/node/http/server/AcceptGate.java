@@ -1,5 +1,6 @@
 package dev.parley.node.http.server;
 
+import dev.parley.base.LogThrottle;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -60,14 +61,11 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
   /// Logs accept failures at most once a minute; Netty would log a stack trace each second.
   private static final class Failures extends ChannelInboundHandlerAdapter {
 
-    private static final long LOG_PERIOD_NANOS = 60_000_000_000L;
-
-    private long loggedAt = System.nanoTime() - LOG_PERIOD_NANOS;
+    private final LogThrottle failureLog = LogThrottle.oncePerMinute();
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      if (System.nanoTime() - loggedAt >= LOG_PERIOD_NANOS) {
-        loggedAt = System.nanoTime();
+      if (failureLog.tryAcquire()) {
         LOG.warn("connections cannot be accepted now: {}", cause.getMessage());
       }
     }

@@ -1,6 +1,6 @@
 package dev.parley.node.http.server;
 
-import java.util.concurrent.TimeUnit;
+import dev.parley.base.LogThrottle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -10,14 +10,10 @@ public final class MissingStoreLog {
 
   private static final Logger LOG = LoggerFactory.getLogger(MissingStoreLog.class);
 
-  private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-  private long loggedAt = System.nanoTime() - INTERVAL_NANOS;
+  private final LogThrottle failureLog = LogThrottle.oncePerMinute();
 
   void report(Throwable failure) {
-    long now = System.nanoTime();
-    if (now - loggedAt >= INTERVAL_NANOS) {
-      loggedAt = now;
+    if (failureLog.tryAcquire()) {
       LOG.warn("requests fail because the store does not respond: {}", failure.getMessage());
     }
   }

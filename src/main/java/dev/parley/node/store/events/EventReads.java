@@ -1,5 +1,6 @@
 package dev.parley.node.store.events;
 
+import dev.parley.base.LogThrottle;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.events.Event;
 import dev.parley.node.store.db.Database;
@@ -32,7 +33,6 @@ import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.RecordCodec;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
@@ -44,14 +44,12 @@ final class EventReads {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventReads.class);
 
-  private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
-
   private final Database database;
   private final GroupRows groups;
   private final RosterRows roster;
   private final InboxChats chats;
   private final NodeIdCache origins = new NodeIdCache();
-  private long loggedAt = System.nanoTime() - LOG_INTERVAL_NANOS;
+  private final LogThrottle failureLog = LogThrottle.oncePerMinute();
 
   EventReads(Database database) {
     this.database = database;
@@ -80,9 +78,7 @@ final class EventReads {
       throw storageFailure;
     } catch (RuntimeException e) {
       // Every attempt would fail in the same way, so no stream would ever get past this arrival.
-      long now = System.nanoTime();
-      if (now - loggedAt >= LOG_INTERVAL_NANOS) {
-        loggedAt = now;
+      if (failureLog.tryAcquire()) {
         LOG.error("skipping the event of record {}, which cannot be read", arrival.key(), e);
       }
       return null;

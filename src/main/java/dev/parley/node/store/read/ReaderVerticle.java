@@ -1,5 +1,6 @@
 package dev.parley.node.store.read;
 
+import dev.parley.base.LogThrottle;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
@@ -9,7 +10,7 @@ import dev.parley.node.store.db.StoreException;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.Message;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,12 +20,10 @@ public final class ReaderVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReaderVerticle.class);
 
-  private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(10);
-
   private final Addresses addresses;
   private final StoreReads reads;
   private final SyncReads sync;
-  private long quietUntilNanos = System.nanoTime();
+  private final LogThrottle failureLog = new LogThrottle(Duration.ofMinutes(10));
 
   public ReaderVerticle(Addresses addresses, StoreReads reads, SyncReads sync) {
     this.addresses = addresses;
@@ -59,8 +58,7 @@ public final class ReaderVerticle extends VerticleBase {
     String name = query.getClass().getSimpleName();
     if (!(failure instanceof StoreException)) {
       LOG.error("cannot answer {}", name, failure);
-    } else if (System.nanoTime() - quietUntilNanos >= 0) {
-      quietUntilNanos = System.nanoTime() + QUIET_NANOS;
+    } else if (failureLog.tryAcquire()) {
       LOG.error("cannot answer {}: {}", name, failure.getMessage());
     }
   }

@@ -1,12 +1,12 @@
 package dev.parley.node.store.write;
 
+import dev.parley.base.LogThrottle;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,8 +16,6 @@ import org.slf4j.LoggerFactory;
 final class FaultIsolation {
 
   private static final Logger LOG = LoggerFactory.getLogger(FaultIsolation.class);
-
-  private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /// The rules of one record.
   interface Rules {
@@ -35,7 +33,7 @@ final class FaultIsolation {
   }
 
   private final RecordWrites writes;
-  private long loggedAt = System.nanoTime() - LOG_INTERVAL_NANOS;
+  private final LogThrottle failureLog = LogThrottle.oncePerMinute();
 
   FaultIsolation(RecordWrites writes) {
     this.writes = writes;
@@ -87,9 +85,7 @@ final class FaultIsolation {
 
   /// Logs at most once a minute, since sync offers a rejected record again and again.
   private void log(String subject, RuntimeException bug) {
-    long now = System.nanoTime();
-    if (now - loggedAt >= LOG_INTERVAL_NANOS) {
-      loggedAt = now;
+    if (failureLog.tryAcquire()) {
       LOG.error("cannot apply {}", subject, bug);
     }
   }
