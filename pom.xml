@@ -469,10 +469,10 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Only the systems on which RocksDB runs. -->
+                  <!-- For the common systems, and without the variant for the foreign function API, which takes 0.3 s to link. -->
                   <artifact>com.github.luben:zstd-jni</artifact>
                   <includes>
-                    <include>**/*.class</include>
+                    <include>com/**</include>
                     <include>darwin/**</include>
                     <include>linux/aarch64/**</include>
                     <include>linux/amd64/**</include>

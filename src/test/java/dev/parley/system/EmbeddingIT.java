@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EmbeddingIT {
 
   private static final String[] ONLY_FOR_THE_COMMAND_LINE = {
-    "infinispan", "jgroups", "logback", "picocli", "jline", "scalar", "conscrypt", "epoll"
+    "infinispan", "jgroups", "logback", "picocli", "jline", "scalar", "conscrypt", "epoll", "zstd"
   };
 
   private static final String NO_SESSION = "vertx-web.session=none";

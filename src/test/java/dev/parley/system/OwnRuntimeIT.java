@@ -1,5 +1,6 @@
 package dev.parley.system;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -8,7 +9,11 @@ import dev.parley.FreePort;
 import dev.parley.NeedsLinux;
 import dev.parley.Programs;
 import dev.parley.cli.InProcessCli;
+import dev.parley.cli.load.LoadPlan;
+import dev.parley.cli.load.LoadRun;
+import dev.parley.client.WriteConcern;
 import dev.parley.crypto.HexSecretFile;
+import dev.parley.system.fixtures.Benchmarks;
 import dev.parley.system.fixtures.JarNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -63,9 +68,19 @@ class OwnRuntimeIT {
 
     try (JarNode node = new JarNode(starting)) {
       assertThat(node.metrics()).contains("jvm_memory_used_bytes");
+      // The first long response for a browser makes the node load zstd.
+      LoadPlan plan =
+          Benchmarks.plan(
+              LoadPlan.Mode.READS, WriteConcern.ACCEPTED, 1, 1, LoadPlan.BROWSER_ENCODINGS);
+      LoadRun reads = Benchmarks.load(plan, node.url(), node);
+      reads.prefill();
+      Benchmarks.requests(reads, 2, 1);
       assertThat(node.log()).doesNotContain("WARN", "ERROR");
-      assertThat(Files.readString(Path.of("/proc/" + node.pid() + "/maps")))
-          .contains(tree + "/runtime/", "rocksdbjni", "secp256k1", "conscrypt", "epoll");
+      await()
+          .untilAsserted(() ->
+              assertThat(Files.readString(Path.of("/proc/" + node.pid() + "/maps")))
+                  .contains(
+                      tree + "/runtime/", "rocksdbjni", "secp256k1", "conscrypt", "epoll", "zstd"));
     }
   }
 

@@ -33,6 +33,7 @@ public final class NativeLibraries {
 
   private static final String SQLITE_PATH = "org.sqlite.lib.path";
   private static final String SQLITE_TEMPORARY = "org.sqlite.tmpdir";
+  private static final String ZSTD_TEMPORARY = "ZstdTempFolder";
 
   /// A private directory for this jar, which the launcher provides.
   private static final String CACHE = "parley.cache";
@@ -117,7 +118,10 @@ public final class NativeLibraries {
         };
     if (!loadFrom(TEMPORARY, others)) {
       NodeFiles.requireDirectory(data);
-      loadFrom(data, others);
+      if (loadFrom(data, others) && System.getProperty(ZSTD_TEMPORARY) == null) {
+        // This library is loaded only when a client asks for zstd.
+        System.setProperty(ZSTD_TEMPORARY, data.toString());
+      }
     }
   }
 

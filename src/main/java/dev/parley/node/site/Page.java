@@ -1,5 +1,6 @@
 package dev.parley.node.site;
 
+import dev.parley.node.http.server.AcceptEncoding;
 import dev.parley.node.http.server.Gzip;
 import dev.parley.node.http.server.LocalMachine;
 import dev.parley.protocol.Blake3;
@@ -52,7 +53,7 @@ public final class Page {
     this.policy = policy;
     this.caching = caching;
     this.plain = Buffer.buffer(content);
-    this.gzipped = content.length < MIN_GZIP_BYTES ? null : Gzip.compress(content);
+    this.gzipped = content.length < MIN_GZIP_BYTES ? null : Buffer.buffer(Gzip.compress(content));
     this.workerTag = policy.equals(WORKER_POLICY) ? new RotatingTag() : null;
     this.contentTag = Bytes.of(Arrays.copyOf(Blake3.hash(content), 12)).toHex();
   }
@@ -86,7 +87,7 @@ public final class Page {
   /// Sets the headers of the response, and returns its body; null if the client has the page.
   public @Nullable Buffer respondTo(RoutingContext routing) {
     HttpServerResponse response = routing.response();
-    boolean gzip = gzipped != null && Gzip.isAccepted(routing.request());
+    boolean gzip = gzipped != null && AcceptEncoding.of(routing.request()).gzip();
     String tag = workerTag == null ? contentTag : workerTag.at(System.nanoTime());
     routing.etag(gzip ? tag + "-gzip" : tag);
     response.putHeader(HttpHeaders.VARY, "accept-encoding");

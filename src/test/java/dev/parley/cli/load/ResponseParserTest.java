@@ -3,6 +3,7 @@ package dev.parley.cli.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.github.luben.zstd.Zstd;
 import dev.parley.cli.load.ResponseParser.NotHttp;
 import dev.parley.node.http.server.Gzip;
 import java.nio.ByteBuffer;
@@ -40,7 +41,7 @@ class ResponseParserTest {
 
   @Test
   void a_compressed_answer_is_counted_as_it_was_sent_and_must_be_valid() {
-    String body = Gzip.compressQuickly(new byte[5_000]).toString(StandardCharsets.ISO_8859_1);
+    String body = new String(Gzip.compressQuickly(new byte[5_000]), StandardCharsets.ISO_8859_1);
     String head =
         "HTTP/1.1 200 OK\r\ncontent-encoding: gzip\r\ncontent-length: "
             + body.length()
@@ -50,6 +51,20 @@ class ResponseParserTest {
 
     assertThatThrownBy(() -> feed(head + body.substring(0, body.length() - 1) + "x"))
         .hasMessageContaining("not valid gzip");
+  }
+
+  @Test
+  void an_answer_with_zstd_must_be_valid_too() {
+    String body = new String(Zstd.compress(new byte[5_000]), StandardCharsets.ISO_8859_1);
+    String head =
+        "HTTP/1.1 200 OK\r\ncontent-encoding: zstd\r\ncontent-length: "
+            + body.length()
+            + "\r\n\r\n";
+    feed(head + body);
+
+    assertThat(answers).containsExactly("200:" + body.length());
+    assertThatThrownBy(() -> feed(head + "x" + body.substring(1)))
+        .hasMessageContaining("not valid zstd");
   }
 
   @Test

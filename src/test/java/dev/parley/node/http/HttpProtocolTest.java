@@ -1,8 +1,10 @@
 package dev.parley.node.http;
 
+import static dev.parley.Wait.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.luben.zstd.Zstd;
 import dev.parley.node.http.HttpTestUser.Reply;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Message;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// HTTP as different clients use it.
 class HttpProtocolTest {
+
+  private static final String BROWSER = "gzip, deflate, br, zstd";
 
   @AutoClose private static HttpTestNode node;
 
@@ -162,20 +166,40 @@ class HttpProtocolTest {
     HttpTestUser alice = new HttpTestUser(node);
     HttpTestUser bob = new HttpTestUser(node);
     alice.send(bob.address(), "long ".repeat(10_000));
-    String path = "/dialogs/" + alice.address() + "/messages";
-    Map<String, String> headers = bob.requestHeaders("GET", path, "", bob.ts);
-    headers.put("Accept-Encoding", "gzip");
-    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node.url(path)));
-    headers.forEach(request::header);
 
-    HttpResponse<byte[]> answer =
-        HttpTestUser.HTTP
-            .sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
-            .join();
+    HttpResponse<byte[]> answer = read(bob, alice, "gzip");
     assertThat(answer.headers().firstValue("content-encoding")).hasValue("gzip");
     assertThat(answer.body().length).isLessThan(5_000);
     byte[] unpacked = new GZIPInputStream(new ByteArrayInputStream(answer.body())).readAllBytes();
     assertThat(new String(unpacked, UTF_8)).contains("long long");
+  }
+
+  @Test
+  void a_browser_gets_long_lists_with_zstd_and_short_ones_uncompressed() {
+    HttpTestUser alice = new HttpTestUser(node);
+    HttpTestUser bob = new HttpTestUser(node);
+    alice.send(bob.address(), "long ".repeat(10_000));
+
+    HttpResponse<byte[]> answer =
+        await().until(() -> read(bob, alice, BROWSER), one -> coding(one).equals("zstd"));
+
+    assertThat(answer.body()).hasSizeLessThan(5_000);
+    assertThat(Zstd.decompress(answer.body())).isEqualTo(read(bob, alice, "identity").body());
+    assertThat(coding(read(bob, new HttpTestUser(node), BROWSER))).isEmpty();
+  }
+
+  private static HttpResponse<byte[]> read(HttpTestUser user, HttpTestUser peer, String codings) {
+    String path = "/dialogs/" + peer.address() + "/messages";
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node.url(path)));
+    user.requestHeaders("GET", path, "", ++user.ts).forEach(request::header);
+    request.header("Accept-Encoding", codings);
+    return HttpTestUser.HTTP
+        .sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
+        .join();
+  }
+
+  private static String coding(HttpResponse<?> response) {
+    return response.headers().firstValue("content-encoding").orElse("");
   }
 
   @Test
@@ -185,7 +209,7 @@ class HttpProtocolTest {
       new HttpTestUser(node).send(alice.address(), "long ".repeat(30));
     }
     Map<String, String> headers = alice.requestHeaders("GET", "/conversations", "", alice.ts);
-    headers.put("Accept-Encoding", "gzip");
+    headers.put("Accept-Encoding", BROWSER);
 
     Reply inbox = alice.call("GET", "/conversations", null, headers);
     assertThat(inbox.header("content-encoding")).isNull();

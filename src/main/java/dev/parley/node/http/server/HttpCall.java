@@ -30,9 +30,6 @@ public class HttpCall {
 
   private static final CharSequence BINARY = HttpHeaders.createOptimized(BodyReader.BINARY);
 
-  /// The smallest response that is compressed; shorter ones fit into a few packets anyway.
-  private static final int MIN_GZIP_BYTES = 4_096;
-
   private final HttpExchange exchange;
   private final Endpoint endpoint;
   private final @Nullable String parameter;
@@ -142,12 +139,10 @@ public class HttpCall {
     response().putHeader(HttpHeaders.CONTENT_TYPE, JSON);
     response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
     byte[] content = json.toBytes();
-    if (content.length > MIN_GZIP_BYTES && !endpoint.mixesSecrets() && Gzip.isAccepted(request())) {
-      response().putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
-      end(status, Gzip.compressQuickly(content));
-    } else {
-      end(status, Buffers.wrap(content));
+    if (ResponseCompressor.isWorthCompressing(content) && !endpoint.mixesSecrets()) {
+      content = exchange.compress(content);
     }
+    end(status, Buffers.wrap(content));
   }
 
   /// Responds with encrypted bytes, which no compression would shorten.

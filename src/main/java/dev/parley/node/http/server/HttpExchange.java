@@ -280,6 +280,16 @@ public final class HttpExchange {
     writer.begin(request, status);
   }
 
+  /// Compresses the content of the response if the client accepts that, and sets the header.
+  byte[] compress(byte[] content) {
+    ResponseCompressor.Body body =
+        writer.compressor().compress(content, AcceptEncoding.of(request));
+    if (body.coding() != null) {
+      response().putHeader(HttpHeaders.CONTENT_ENCODING, body.coding());
+    }
+    return body.content();
+  }
+
   /// Ends an exchange whose connection switches to another protocol, which sends the response.
   void switchProtocols() {
     response().setStatusCode(101);

@@ -53,6 +53,7 @@ public final class ResponseWriter {
   private final Cors cors;
   private final long idleMs;
   private final InstantSource clock;
+  private final ResponseCompressor compressor;
   private long dateSecond = -1;
   @LateInit private CharSequence date;
 
@@ -61,6 +62,11 @@ public final class ResponseWriter {
     this.cors = cors;
     this.idleMs = limits.idle().toMillis();
     this.clock = clock;
+    this.compressor = new ResponseCompressor(vertx, System::nanoTime);
+  }
+
+  ResponseCompressor compressor() {
+    return compressor;
   }
 
   /// Responds to a request.
