@@ -29,6 +29,10 @@ public final class JsonWriter {
           .build();
 
   private static final HexFormat HEX = HexFormat.of();
+
+  /// [HexFormat] branches on each digit, which the CPU cannot predict for hashes and signatures.
+  private static final byte[] HEX_DIGITS = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
+
   private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
 
   private interface Write {
@@ -148,14 +152,15 @@ public final class JsonWriter {
       digits[at] = (byte) prefix.charAt(at);
     }
     for (byte one : value.view()) {
-      digits[at++] = (byte) HEX.toHighHexDigit(one);
-      digits[at++] = (byte) HEX.toLowHexDigit(one);
+      digits[at++] = HEX_DIGITS[one >> 4 & 0xf];
+      digits[at++] = HEX_DIGITS[one & 0xf];
     }
     return write(() -> generator.writeRawUTF8String(digits, 0, length));
   }
 
   public JsonWriter base64(Bytes value) {
-    return utf8(Base64.getEncoder().encode(value.view()));
+    byte[] text = Base64.getEncoder().encode(value.view());
+    return write(() -> generator.writeRawUTF8String(text, 0, text.length));
   }
 
   /// Writes a long as a decimal string, since a JavaScript number would lose precision.
