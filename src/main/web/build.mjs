@@ -13,6 +13,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { gzipSync } from 'node:zlib';
 import { lowerCss, TARGET } from './baseline.mjs';
 import { emojiList } from './emoji.mjs';
 import { drawIcons } from './icons.mjs';
@@ -105,6 +106,16 @@ function moveSourceMaps(directory) {
     copyFileSync(join(directory, name), join(maps, name));
     rmSync(join(directory, name));
   }
+}
+
+/** Files that are shorter than this are served uncompressed. */
+const MIN_GZIP_BYTES = 1024;
+
+/** Writes the compressed copy of a file, and returns its line of `files.txt`: its name and its ETag. */
+function prepareForServing(directory, name) {
+  const content = readFileSync(join(directory, name));
+  if (content.length >= MIN_GZIP_BYTES) writeFileSync(join(directory, `${name}.gz`), gzipSync(content, { level: 9 }));
+  return `${name} ${createHash('sha256').update(content).digest('hex').slice(0, 24)}\n`;
 }
 
 async function checkCompatibility(directory, style) {
@@ -230,7 +241,7 @@ async function build(directory) {
   });
   moveSourceMaps(directory);
   await checkCompatibility(directory, style.name);
-  writeFileSync(list, [...names, ''].join('\n'));
+  writeFileSync(list, ['worker.js', ...names].map(name => prepareForServing(directory, name)).join(''));
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1]).href) {

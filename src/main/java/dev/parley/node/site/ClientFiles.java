@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNull;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.web3j.crypto.Hash;
@@ -58,29 +60,41 @@ public final class ClientFiles {
   public static final String WORKER = "/worker.js";
 
   /// A service worker that unregisters itself, for jars without the client.
-  private static final byte[] NO_WORKER =
-      ("addEventListener('install', () => skipWaiting());"
-              + "addEventListener('activate', event => event.waitUntil(registration.unregister()));")
-          .getBytes(StandardCharsets.US_ASCII);
+  private static final String NO_WORKER =
+      "addEventListener('install', () => skipWaiting());"
+          + "addEventListener('activate', event => event.waitUntil(registration.unregister()));";
 
   private ClientFiles() {}
 
   /// The page at `/` and the files below [#DIRECTORY], by path; empty without them.
   static Map<String, Page> load() {
     Map<String, Page> files = new HashMap<>();
-    files.put(WORKER, Page.worker(NO_WORKER));
-    for (String name : names()) {
-      byte[] content = Resources.bytes(RESOURCES + name);
-      String type = requireNonNull(TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
-      boolean isHashed = HASHED.matcher(name).matches();
-      files.put(
-          DIRECTORY + name, isHashed ? Page.immutable(type, content) : Page.file(type, content));
-    }
-    if (files.size() > 1) {
+    Map<String, String> tags = tags();
+    files.put(WORKER, Page.worker(Page.Content.of(NO_WORKER)));
+    tags.forEach((name, tag) -> files.put(pathOf(name), page(name, tag)));
+    if (!tags.isEmpty()) {
       files.put("/", Page.html(POLICY, Resources.text(RESOURCES + "index.html")));
-      files.put(WORKER, Page.worker(Resources.bytes(RESOURCES + "worker.js")));
     }
     return files;
+  }
+
+  private static Page page(String name, String tag) {
+    Page.Content content =
+        new Page.Content(
+            Resources.bytes(RESOURCES + name),
+            Resources.find(RESOURCES + name + ".gz").orElse(null),
+            tag);
+    if (pathOf(name).equals(WORKER)) {
+      return Page.worker(content);
+    }
+    String type = requireNonNull(TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
+    return HASHED.matcher(name).matches()
+        ? Page.immutable(type, content)
+        : Page.file(type, content);
+  }
+
+  private static String pathOf(String name) {
+    return WORKER.equals("/" + name) ? WORKER : DIRECTORY + name;
   }
 
   /// Returns the files that differ in a hosted web client; empty without the client. The service
@@ -109,15 +123,20 @@ public final class ClientFiles {
 
   /// The URL paths of the web client's files; empty if the jar has no client.
   public static List<String> paths() {
-    List<String> names = names();
+    Set<String> names = tags().keySet();
     return names.isEmpty()
         ? List.of()
-        : Stream.concat(Stream.of("/", WORKER), names.stream().map(DIRECTORY::concat)).toList();
+        : Stream.concat(Stream.of("/"), names.stream().map(ClientFiles::pathOf)).toList();
   }
 
-  private static List<String> names() {
-    return Resources.find(RESOURCES + "files.txt")
-        .map(list -> new String(list, StandardCharsets.UTF_8).lines().toList())
-        .orElse(List.of());
+  /// Reads the build's index, which has a line with the name and the hash of each file.
+  private static Map<String, String> tags() {
+    Map<String, String> tags = new LinkedHashMap<>();
+    byte[] index = Resources.find(RESOURCES + "files.txt").orElse(new byte[0]);
+    new String(index, StandardCharsets.UTF_8)
+        .lines()
+        .map(line -> line.split(" "))
+        .forEach(fields -> tags.put(fields[0], fields[1]));
+    return tags;
   }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class Page {
 
   private static final int MIN_GZIP_BYTES = 1_024;
+  private static final int TAG_BYTES = 12;
   private static final String FILE_POLICY = "default-src 'none'; sandbox";
 
   /// The CSP of the web client's scripts, which applies to those that run as workers. A sandbox
@@ -48,32 +49,54 @@ public final class Page {
   private final String contentTag;
   private final @Nullable RotatingTag workerTag;
 
-  private Page(String contentType, String policy, String caching, byte[] content) {
+  /// The bytes of a page.
+  ///
+  /// @param gzipped null if the page is too short to be worth compressing
+  /// @param tag a hash of the plain bytes, for the ETag
+  record Content(byte[] plain, byte @Nullable [] gzipped, String tag) {
+
+    /// Compresses and hashes the bytes. For the web client's files, the build has done that.
+    static Content of(byte[] plain) {
+      return new Content(
+          plain,
+          plain.length < MIN_GZIP_BYTES ? null : Gzip.compress(plain),
+          Bytes.of(Arrays.copyOf(Blake3.hash(plain), TAG_BYTES)).toHex());
+    }
+
+    static Content of(String text) {
+      return of(text.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  private Page(String contentType, String policy, String caching, Content content) {
     this.contentType = contentType;
     this.policy = policy;
     this.caching = caching;
-    this.plain = Buffer.buffer(content);
-    this.gzipped = content.length < MIN_GZIP_BYTES ? null : Buffer.buffer(Gzip.compress(content));
+    this.plain = Buffer.buffer(content.plain());
+    this.gzipped = content.gzipped() == null ? null : Buffer.buffer(content.gzipped());
     this.workerTag = policy.equals(WORKER_POLICY) ? new RotatingTag() : null;
-    this.contentTag = Bytes.of(Arrays.copyOf(Blake3.hash(content), 12)).toHex();
+    this.contentTag = content.tag();
   }
 
   static Page html(String policy, String html) {
-    byte[] content = html.getBytes(StandardCharsets.UTF_8);
-    return new Page("text/html; charset=utf-8", policy, IF_UNCHANGED, content);
+    return new Page("text/html; charset=utf-8", policy, IF_UNCHANGED, Content.of(html));
   }
 
   static Page file(String contentType, byte[] content) {
+    return file(contentType, Content.of(content));
+  }
+
+  static Page file(String contentType, Content content) {
     return new Page(contentType, FILE_POLICY, FOR_MINUTES, content);
   }
 
   /// A service worker with the scope `/`.
-  static Page worker(byte[] content) {
+  static Page worker(Content content) {
     return new Page(SCRIPT, WORKER_POLICY, IF_UNCHANGED, content);
   }
 
   /// A file that may be cached forever, because its name changes with its content.
-  static Page immutable(String contentType, byte[] content) {
+  static Page immutable(String contentType, Content content) {
     String policy = contentType.equals(SCRIPT) ? SCRIPT_POLICY : FILE_POLICY;
     return new Page(contentType, policy, FOR_A_YEAR, content);
   }
@@ -81,7 +104,7 @@ public final class Page {
   /// A copy of this page with a piece of its text replaced.
   Page replacing(String text, String replacement) {
     String changed = plain.toString(StandardCharsets.UTF_8).replace(text, replacement);
-    return new Page(contentType, policy, caching, changed.getBytes(StandardCharsets.UTF_8));
+    return new Page(contentType, policy, caching, Content.of(changed));
   }
 
   /// Sets the headers of the response, and returns its body; null if the client has the page.

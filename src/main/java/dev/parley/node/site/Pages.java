@@ -11,7 +11,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// All pages and files for browsers, by path.
+/// All pages and files for browsers, by path. They are loaded on a worker thread when they are
+/// first requested.
 public final class Pages {
 
   private static final String SCRIPT_PATH = "/api/scalar.js";
@@ -28,31 +29,35 @@ public final class Pages {
   private static @Nullable Map<String, Page> files;
 
   private final String pageCode;
-  private final Map<String, Page> pages;
+  private final boolean isSelfHosted;
+  private final AtomicReference<Future<Map<String, Page>>> client = new AtomicReference<>();
   private final AtomicReference<Future<Map<String, Page>>> articles = new AtomicReference<>();
   private final AtomicReference<Future<Page>> script = new AtomicReference<>();
   private final AtomicReference<Future<Map<String, Page>>> hosted = new AtomicReference<>();
 
-  private Pages(String pageCode, Map<String, Page> pages) {
+  private Pages(String pageCode, boolean isSelfHosted) {
     this.pageCode = pageCode;
-    this.pages = pages;
+    this.isSelfHosted = isSelfHosted;
   }
 
-  /// Reads the files. Documentation and the script of the reference are loaded lazily.
-  ///
   /// @param pageCode the secret by which the node recognizes its own sandboxed pages
-  public static Pages load(String pageCode) {
+  public static Pages ofNode(String pageCode) {
+    return new Pages(pageCode, false);
+  }
+
+  /// Returns pages whose web client knows that the user's own machine serves it, and not its node.
+  public static Pages selfHosted(String pageCode) {
+    return new Pages(pageCode, true);
+  }
+
+  private Map<String, Page> readClient() {
     Map<String, Page> pages = new HashMap<>(files());
     String reference = Resources.text("/web/api.html").replace("PAGE-CODE", pageCode);
     pages.put("/api", Page.html(REFERENCE_POLICY, reference));
-    return new Pages(pageCode, Map.copyOf(pages));
-  }
-
-  /// A copy whose web client knows that the user's own machine serves it, and not its node.
-  public Pages selfHosted() {
-    Map<String, Page> marked = new HashMap<>(pages);
-    marked.computeIfPresent("/", (_, page) -> page.replacing("<html ", "<html data-self-hosted "));
-    return new Pages(pageCode, Map.copyOf(marked));
+    if (isSelfHosted) {
+      pages.computeIfPresent("/", (_, page) -> page.replacing("<html ", "<html data-self-hosted "));
+    }
+    return Map.copyOf(pages);
   }
 
   /// The files that all nodes of a process share.
@@ -76,10 +81,14 @@ public final class Pages {
 
   /// The page at a decoded path.
   public Future<@Nullable Page> find(String path, Vertx vertx) {
-    Page page = pages.get(path);
-    if (page != null) {
-      return Future.succeededFuture(page);
-    }
+    return once(client, vertx, this::readClient)
+        .compose(pages ->
+            pages.containsKey(path)
+                ? Future.succeededFuture(pages.get(path))
+                : findDocumentation(path, vertx));
+  }
+
+  private Future<@Nullable Page> findDocumentation(String path, Vertx vertx) {
     return path.equals(SCRIPT_PATH)
         ? once(script, vertx, Pages::readScript)
         : once(articles, vertx, this::renderArticles).map(all -> all.get(articlePath(path)));
@@ -87,7 +96,7 @@ public final class Pages {
 
   /// Like [#find], but with a web client that gets its account from the application.
   public Future<@Nullable Page> findHosted(String path, Vertx vertx) {
-    return once(hosted, vertx, () -> ClientFiles.hosted(pages))
+    return once(hosted, vertx, () -> ClientFiles.hosted(files()))
         .compose(own ->
             own.containsKey(path) ? Future.succeededFuture(own.get(path)) : find(path, vertx));
   }

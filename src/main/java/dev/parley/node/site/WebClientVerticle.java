@@ -76,15 +76,11 @@ public final class WebClientVerticle extends VerticleBase {
             .createHttpServer(ConnectionSettings.serverOptions(options.limits()))
             .connectionHandler(connection -> opened(connections, connection))
             .requestHandler(EndpointRouter.forServer(vertx, served, this::handle));
-    return vertx
-        .executeBlocking(() -> Pages.load(pageCode).selfHosted())
-        .compose(loaded -> {
-          new PagesApi(vertx, loaded, true, null).addTo(pages);
-          return server
-              .listen(options.port(), HOST)
-              .recover(failure ->
-                  PortUnavailableException.diagnose(vertx, HOST, options.port(), failure));
-        });
+    new PagesApi(vertx, Pages.selfHosted(pageCode), true, null).addTo(pages);
+    return server
+        .listen(options.port(), HOST)
+        .recover(
+            failure -> PortUnavailableException.diagnose(vertx, HOST, options.port(), failure));
   }
 
   @Override

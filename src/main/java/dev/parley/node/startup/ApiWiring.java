@@ -171,7 +171,7 @@ public final class ApiWiring implements ApiFactory {
     sharedSubscriptions =
         new SharedSubscriptions(push.subscriptions(), accessControlOptions.pool(), clock);
     readiness = new Readiness(options.pool());
-    pages = Pages.load(pageCode);
+    pages = Pages.ofNode(pageCode);
     turn = api.turn().at(options.access());
     TurnForwarder forwarder =
         turn.backend() == null
