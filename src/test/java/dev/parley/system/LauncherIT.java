@@ -22,6 +22,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -382,6 +383,21 @@ class LauncherIT {
     Files.write(archive, new byte[4_096]);
     assertThat(run(Map.of(), "--version")).startsWith("0 parley ").hasLineCount(1);
     assertThat(archives()).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--version", "--help"})
+  void a_damaged_archive_costs_only_time(String command) throws Exception {
+    run(Map.of(), command);
+    awaitBackgroundArchiving();
+    String expected = run(Map.of(), command);
+    Path archive = ownCache().resolve(archives().getFirst());
+    byte[] content = Files.readAllBytes(archive);
+    Arrays.fill(content, content.length / 10, content.length / 2, (byte) 0x55);
+    Files.delete(archive);
+    Files.write(archive, content);
+
+    assertThat(run(Map.of(), command)).startsWith("0 ").isEqualTo(expected);
   }
 
   @Test

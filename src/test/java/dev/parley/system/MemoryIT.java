@@ -1,20 +1,22 @@
 package dev.parley.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.NeedsLinux;
 import dev.parley.cli.load.LoadPlan;
 import dev.parley.cli.load.LoadRun;
 import dev.parley.cli.load.ProcessUsage;
 import dev.parley.client.WriteConcern;
+import dev.parley.node.store.db.OpenFiles;
 import dev.parley.system.fixtures.Benchmarks;
 import dev.parley.system.fixtures.EventListeners;
 import dev.parley.system.fixtures.GcLog;
 import dev.parley.system.fixtures.Jar;
 import dev.parley.system.fixtures.JarNode;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +32,12 @@ class MemoryIT {
   private static final int READS = 4_000;
   private static final int STREAMS = 500;
 
+  /// Their live data fills the initial heap.
+  private static final int MANY_STREAMS = 14_000;
+
+  /// The heap needs two or three cycles to grow, and loading classes causes as many.
+  private static final int MAX_MARKING_CYCLES = 8;
+
   /// The young generation depends on the number of cores.
   private static final String MACHINE = "-XX:MaxRAM=8g -XX:ActiveProcessorCount=2";
 
@@ -44,10 +52,7 @@ class MemoryIT {
   @Test
   void the_heap_stays_small_without_a_full_collection() throws Exception {
     GcLog gc = new GcLog(directory.resolve("gc.log"));
-    Map<String, String> settings = EventListeners.settingsFor(2 * STREAMS);
-    String[] command = {"node", "--http=127.0.0.1:0", "--data=node"};
-    String options = MACHINE + " " + gc.option();
-    try (JarNode node = new JarNode(Jar.launcher(options, directory, settings, command))) {
+    try (JarNode node = start(gc, 2 * STREAMS)) {
       runLoad(node);
 
       assertThat(heapMib(node, "used")).isLessThan(MAX_HEAP_MIB);
@@ -57,6 +62,32 @@ class MemoryIT {
           .filteredOn(pause -> pause.description().contains("Full"))
           .isEmpty();
     }
+  }
+
+  @Test
+  void many_listeners_do_not_keep_the_collector_marking() throws Exception {
+    assumeTrue(OpenFiles.limit() >= MANY_STREAMS + 3_000, "ulimit -n is too low for this");
+    GcLog gc = new GcLog(directory.resolve("gc.log"));
+    try (JarNode node = start(gc, MANY_STREAMS);
+        EventListeners listeners = new EventListeners(MANY_STREAMS)) {
+      LoadPlan plan = Benchmarks.plan(LoadPlan.Mode.READS, WriteConcern.ACCEPTED, 4, 4, "identity");
+      LoadRun load = Benchmarks.load(plan, node.url(), node);
+      load.prefill();
+
+      listeners.connect(node);
+      Benchmarks.requests(load, 300, 15);
+
+      assertThat(gc.pauses())
+          .filteredOn(pause -> pause.description().contains("Concurrent Start"))
+          .hasSizeLessThanOrEqualTo(MAX_MARKING_CYCLES);
+    }
+  }
+
+  private JarNode start(GcLog gc, int streams) throws IOException {
+    String[] command = {"node", "--http=127.0.0.1:0", "--data=node"};
+    String options = MACHINE + " " + gc.option();
+    return new JarNode(
+        Jar.launcher(options, directory, EventListeners.settingsFor(streams), command));
   }
 
   /// Prints the node's memory after each round.
