@@ -92,6 +92,12 @@ public record Addresses(
     return prefix + "stamped";
   }
 
+  /// Returns the address at which the writer publishes the committed membership ops, for consumers
+  /// that a message should not wake.
+  public String committedOps() {
+    return prefix + "committed-ops";
+  }
+
   /// Returns the address at which the writer replies with the newest cursor of the arrival log.
   /// That cursor precedes every submission sent after the request.
   public String newestArrival() {

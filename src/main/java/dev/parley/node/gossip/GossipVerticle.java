@@ -1,7 +1,9 @@
 package dev.parley.node.gossip;
 
 import dev.parley.base.LateInit;
+import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
+import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.gossipsub.GossipOptions;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.Addresses;
@@ -13,7 +15,9 @@ import dev.parley.node.replication.HostVerticle;
 import dev.parley.node.replication.verification.RecordVerifier;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.MessageConsumer;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /// Replicates new records within moments, over GossipSub. Delivery is best effort: anti-entropy
 /// sync repairs what gossip loses.
@@ -30,7 +34,12 @@ public final class GossipVerticle extends HostVerticle {
   private final RecordVerifier verifier;
   private final GossipOptions options;
   private final ToDoubleFunction<PeerId> syncScore;
+  private final PeerListener connections = new Connections();
   @LateInit private RecordGossip gossip;
+
+  /// The consumer of the writer's records. It exists only while there are peers, so that the writer
+  /// of a single node does not wake this event loop.
+  private @Nullable MessageConsumer<Committed> records;
 
   public GossipVerticle(
       Host host,
@@ -50,8 +59,8 @@ public final class GossipVerticle extends HostVerticle {
   protected Future<?> startOnLoop() {
     gossip = new RecordGossip(host, verifier, options, syncScore);
     gossip.signals().handler(new SignalClient(vertx, addresses)::toStreams);
+    host.addListener(connections);
     return Future.all(
-        consume(addresses.stamped(), this::broadcastRecords),
         consume(addresses.signals(), this::broadcastTypingSignal),
         consume(addresses.mesh(), this::queryMesh));
   }
@@ -76,6 +85,33 @@ public final class GossipVerticle extends HostVerticle {
 
   @Override
   protected Future<?> stopOnLoop() {
+    host.removeListener(connections);
+    stopBroadcasting();
     return gossip.close();
+  }
+
+  private void stopBroadcasting() {
+    if (records != null) {
+      records.unregister();
+      records = null;
+    }
+  }
+
+  private final class Connections implements PeerListener {
+
+    @Override
+    public void connected(Connection connection) {
+      if (records == null) {
+        records =
+            vertx.eventBus().consumer(addresses.stamped(), GossipVerticle.this::broadcastRecords);
+      }
+    }
+
+    @Override
+    public void disconnected(PeerId peer) {
+      if (host.connections().isEmpty()) {
+        stopBroadcasting();
+      }
+    }
   }
 }

@@ -70,7 +70,7 @@ final class ListedGroupMaintenance {
     alarm.within(RETRY_MS);
     return node.vertx()
         .eventBus()
-        .<Committed>consumer(node.addresses().committed(), stored -> note(stored.body()))
+        .<Committed>consumer(node.addresses().committedOps(), stored -> note(stored.body()))
         .completion();
   }
 

@@ -46,6 +46,7 @@ import io.vertx.core.eventbus.MessageConsumer;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -203,8 +204,10 @@ public final class Store implements AutoCloseable {
 
   /// Deploys the writer and the readers.
   public Future<Void> deploy(Vertx vertx, Addresses addresses) {
+    AtomicBoolean feedIsWaiting = new AtomicBoolean();
     WriterVerticle writer =
-        new WriterVerticle(options, addresses, database, writes(), undo, queued, health);
+        new WriterVerticle(
+            options, addresses, database, writes(), undo, queued, feedIsWaiting, health);
     roster.onChange(changed -> vertx.eventBus().publish(addresses.roster(), changed));
     clocks = expiryClock.listen(vertx, addresses);
     return vertx
@@ -217,7 +220,7 @@ public final class Store implements AutoCloseable {
         .onSuccess(deployments::add)
         .compose(_ ->
             vertx.deployVerticle(
-                new EventVerticle(addresses, database, clock),
+                new EventVerticle(addresses, database, clock, feedIsWaiting),
                 Workers.options(addresses.events(), 1)))
         .onSuccess(deployments::add)
         .compose(_ ->

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.ExpectedErrors;
 import dev.parley.OptionsEditor;
+import dev.parley.Wait;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.node.Parley;
 import dev.parley.node.bus.Addresses;
+import dev.parley.node.bus.Committed;
 import dev.parley.node.bus.network.NetworkQuery;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.PeerCommand;
@@ -19,8 +21,10 @@ import dev.parley.node.http.HttpOptions;
 import dev.parley.protocol.Access;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -92,6 +96,34 @@ class PeerCommandsTest {
     await().until(() -> state(again).discovery().bootstrap().getFirst().failure().equals("denied"));
     ask(again, new PeerCommand.Unblock(peer));
     untilConnected(again, 1);
+  }
+
+  @Test
+  void gossip_consumes_the_records_of_the_writer_only_while_there_are_peers() {
+    Parley one = node("one");
+    Parley other = node("other");
+    String peer = other.peerId().toString();
+    assertThat(gossipHasConsumer(one)).isFalse();
+
+    ask(one, new PeerCommand.AddBootstrap(other.peerAddresses().getFirst()));
+    await().until(() -> gossipHasConsumer(one));
+    ask(one, new PeerCommand.Block(peer));
+    await().until(() -> !gossipHasConsumer(one));
+    ask(one, new PeerCommand.Unblock(peer));
+    await().until(() -> gossipHasConsumer(one));
+  }
+
+  /// The consumer never replies, so a request that reaches it times out.
+  private boolean gossipHasConsumer(Parley node) {
+    Throwable failure =
+        Wait.failure(
+            vertx
+                .eventBus()
+                .request(
+                    Addresses.of(node.peerId()).stamped(),
+                    new Committed(List.of()),
+                    new DeliveryOptions().setSendTimeout(500)));
+    return ((ReplyException) failure).failureType() == ReplyFailure.TIMEOUT;
   }
 
   @Test

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// The verticles of a [TestStore] in a Vert.x, with its insides in reach.
@@ -47,9 +48,11 @@ public final class RunningStore {
         .eventBus()
         .<Committed>consumer(addresses.committed())
         .handler(message -> committed.addAll(message.body().records()));
+    AtomicBoolean feedIsWaiting = new AtomicBoolean();
     StoreHealth health = new StoreHealth();
     verticle =
-        new WriterVerticle(options, addresses, store.database, store.writes, null, queued, health);
+        new WriterVerticle(
+            options, addresses, store.database, store.writes, null, queued, feedIsWaiting, health);
     writer = await(vertx.deployVerticle(verticle, worker(addresses.writer())));
     StoreReads reads =
         new StoreReads(
@@ -65,7 +68,8 @@ public final class RunningStore {
     ReaderVerticle reader = new ReaderVerticle(addresses, reads, store.sync);
     await(vertx.deployVerticle(reader, worker(addresses.reader())));
     EventVerticle events =
-        new EventVerticle(addresses, store.database, new HybridClock(InstantSource.system()));
+        new EventVerticle(
+            addresses, store.database, new HybridClock(InstantSource.system()), feedIsWaiting);
     await(vertx.deployVerticle(events, worker(addresses.events())));
   }
 

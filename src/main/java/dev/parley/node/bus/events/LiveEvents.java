@@ -4,9 +4,9 @@ import dev.parley.protocol.signal.Signal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// New events for the live streams of one HTTP event loop, in the order of their arrival. The
-/// listener replies with null when it has written them, so that the feed can limit the data in
-/// flight. Above that limit the feed drops events.
+/// New events for the live streams of one HTTP event loop, in the order of their arrival. If the
+/// feed asks for a reply, the listener sends null when it has written them, so that the feed can
+/// limit the data in flight. Above that limit the feed drops events.
 ///
 /// @param number counts the messages to this listener in its session from 1, including dropped
 ///   ones. A gap means that some are missing: then the listener must read all its streams again

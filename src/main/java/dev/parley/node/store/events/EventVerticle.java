@@ -17,12 +17,16 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Handles [EventQuery] and sends live events, on one worker thread. The feed exists only while
 /// there are listeners, so that a node without streams needs no memory for it.
+///
+/// The writer wakes this verticle only if it has asked for that, which it does before each read of
+/// the arrival log. Without listeners, the only reads are the samples, at most one a second.
 public final class EventVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventVerticle.class);
@@ -32,6 +36,7 @@ public final class EventVerticle extends VerticleBase {
   private final SignalRules signals;
   private final EventCursors cursors;
   private final RecentPositions positions;
+  private final AtomicBoolean isWaiting;
 
   private @Nullable EventFeed feed;
 
@@ -40,7 +45,10 @@ public final class EventVerticle extends VerticleBase {
   private boolean advancing;
   private boolean stopped;
 
-  public EventVerticle(Addresses addresses, Database database, HybridClock clock) {
+  /// @param isWaiting shared with the writer, which clears it when it sends a wakeup
+  public EventVerticle(
+      Addresses addresses, Database database, HybridClock clock, AtomicBoolean isWaiting) {
+    this.isWaiting = isWaiting;
     this.cursors = new EventCursors(addresses.peerId(), database.epoch());
     this.positions = new RecentPositions(database, cursors, clock);
     this.addresses = addresses;
@@ -52,7 +60,6 @@ public final class EventVerticle extends VerticleBase {
   public Future<?> start() {
     EventBus bus = vertx.eventBus();
     vertx.setPeriodic(EventQuery.CHECK_MS, _ -> forgetSilent());
-    sample();
     Alarm samples = Alarm.of(vertx, this::sample);
     arrivals =
         bus.localConsumer(
@@ -61,6 +68,7 @@ public final class EventVerticle extends VerticleBase {
               samples.within(RecentPositions.SAMPLE_MS);
               advance();
             });
+    sample();
     queries = bus.<EventQuery>consumer(addresses.events()).handler(this::answer);
     return queries.completion();
   }
@@ -74,6 +82,7 @@ public final class EventVerticle extends VerticleBase {
   }
 
   private void sample() {
+    isWaiting.set(true);
     try {
       if (!stopped) {
         positions.sample();
@@ -111,8 +120,12 @@ public final class EventVerticle extends VerticleBase {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  private Future<?> send(String listener, LiveEvents events) {
-    return vertx.eventBus().request(listener, events);
+  private Future<?> send(String listener, LiveEvents events, boolean wantsReply) {
+    if (wantsReply) {
+      return vertx.eventBus().request(listener, events);
+    }
+    vertx.eventBus().send(listener, events);
+    return Future.succeededFuture();
   }
 
   private void answer(Message<EventQuery> message) {
@@ -151,6 +164,7 @@ public final class EventVerticle extends VerticleBase {
 
   private EventFeed feed() {
     if (feed == null) {
+      isWaiting.set(true);
       feed =
           new EventFeed(
               database,
@@ -168,6 +182,7 @@ public final class EventVerticle extends VerticleBase {
     if (advancing || feed == null) {
       return;
     }
+    isWaiting.set(true);
     try {
       if (feed.advance()) {
         advancing = true;

@@ -21,6 +21,10 @@ final class Listener {
   /// The size at which a message is sent, so that it does not block the event loop for long.
   private static final long MAX_MESSAGE_BYTES = 1 << 20;
 
+  /// The listener acknowledges messages cumulatively, after this many bytes. A reply to each would
+  /// wake the feed a second time for every event.
+  static final long ACKNOWLEDGE_AFTER_BYTES = 64 << 10;
+
   /// The approximate size of an event without text.
   private static final int EVENT_BYTES = 512;
 
@@ -28,8 +32,9 @@ final class Listener {
 
   interface Wire {
 
-    /// Completes when the listener has responded, or the request has failed.
-    Future<?> send(String listener, LiveEvents events);
+    /// Sends a message. One that wants a reply completes when the listener has written it and all
+    /// earlier ones, or when the request has failed.
+    Future<?> send(String listener, LiveEvents events, boolean wantsReply);
   }
 
   private final Wire wire;
@@ -38,7 +43,13 @@ final class Listener {
   private final Map<Long, Subscriber> streams = new HashMap<>();
   private List<Delivery> collected = new ArrayList<>();
   private long collectedBytes;
+
+  /// The bytes of the messages that a pending reply will acknowledge.
   private long unansweredBytes;
+
+  /// The bytes that were sent since the last message that wanted a reply.
+  private long unrequestedBytes;
+
   private boolean overloaded;
   private long sent;
   private long lastSeenAt;
@@ -93,7 +104,7 @@ final class Listener {
   /// Tells the listener that the feed has closed one of its streams.
   void evicted(long stream) {
     send();
-    wire.send(address, new LiveEvents(++sent, List.of(), List.of(stream)));
+    wire.send(address, new LiveEvents(++sent, List.of(), List.of(stream)), false);
   }
 
   /// The approximate memory of an event.
@@ -117,8 +128,16 @@ final class Listener {
   }
 
   private void send(List<Delivery> deliveries, long bytes) {
-    unansweredBytes += bytes;
-    wire.send(address, new LiveEvents(++sent, deliveries)).onComplete(_ -> answered(bytes));
+    LiveEvents events = new LiveEvents(++sent, deliveries);
+    unrequestedBytes += bytes;
+    if (unrequestedBytes < ACKNOWLEDGE_AFTER_BYTES) {
+      wire.send(address, events, false);
+      return;
+    }
+    long requested = unrequestedBytes;
+    unrequestedBytes = 0;
+    unansweredBytes += requested;
+    wire.send(address, events, true).onComplete(_ -> answered(requested));
   }
 
   private void answered(long bytes) {

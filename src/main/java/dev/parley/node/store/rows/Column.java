@@ -1,9 +1,9 @@
 package dev.parley.node.store.rows;
 
-import dev.parley.protocol.Address;
 import dev.parley.node.store.db.DatabaseLayout;
 import dev.parley.node.store.db.DatabaseLayout.Family;
 import dev.parley.node.store.inbox.InboxKeys;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.records.Domain;
 import java.util.List;
 

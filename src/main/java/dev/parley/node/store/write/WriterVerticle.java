@@ -21,6 +21,7 @@ import dev.parley.node.store.purge.Purger;
 import dev.parley.node.store.rows.ArrivalLog;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -32,7 +33,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -59,6 +62,7 @@ public final class WriterVerticle extends VerticleBase {
   private final RecordWrites writes;
   private final Purger.@Nullable Undo undo;
   private final AtomicInteger queued;
+  private final AtomicBoolean feedIsWaiting;
   private final StoreHealth health;
   private final Database database;
   private final DiskGuard disk;
@@ -76,6 +80,7 @@ public final class WriterVerticle extends VerticleBase {
   private Expiry expiry;
   private PurgeSchedule purges;
 
+  /// @param feedIsWaiting set by the event feed when it wants to be woken by the next write
   public WriterVerticle(
       StoreOptions options,
       Addresses addresses,
@@ -83,12 +88,14 @@ public final class WriterVerticle extends VerticleBase {
       RecordWrites writes,
       Purger.@Nullable Undo undo,
       AtomicInteger queued,
+      AtomicBoolean feedIsWaiting,
       StoreHealth health) {
     this.options = options;
     this.addresses = addresses;
     this.writes = writes;
     this.undo = undo;
     this.queued = queued;
+    this.feedIsWaiting = feedIsWaiting;
     this.health = health;
     this.database = database;
     this.disk = new DiskGuard(options, database, health);
@@ -196,15 +203,23 @@ public final class WriterVerticle extends VerticleBase {
     if (!committed.isEmpty()) {
       vertx.eventBus().publish(addresses.committed(), new Committed(committed));
       wakeEventFeed();
+      publish(addresses.committedOps(), committed, record -> record instanceof MemberOp);
+      publish(addresses.stamped(), committed, record -> stamped.contains(record.key()));
     }
-    List<SignedRecord> own = committed.stream().filter(one -> stamped.contains(one.key())).toList();
     stamped.clear();
-    if (!own.isEmpty()) {
-      vertx.eventBus().publish(addresses.stamped(), new Committed(own));
+  }
+
+  private void publish(String address, List<SignedRecord> all, Predicate<SignedRecord> filter) {
+    List<SignedRecord> records = all.stream().filter(filter).toList();
+    if (!records.isEmpty()) {
+      vertx.eventBus().publish(address, new Committed(records));
     }
   }
 
   private void wakeEventFeed() {
+    if (!feedIsWaiting.getAndSet(false)) {
+      return;
+    }
     try {
       vertx.eventBus().send(addresses.arrivals(), null, LOCAL);
     } catch (RejectedExecutionException _) {

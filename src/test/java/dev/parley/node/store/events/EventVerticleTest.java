@@ -25,6 +25,7 @@ import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,40 @@ class EventVerticleTest {
     EventQuery.Checked checked = await(ask(new EventQuery.Check("listener")));
     assertThat(checked.session()).isEqualTo(page.session());
     assertThat(checked.sent()).isEqualTo(1);
+  }
+
+  @Test
+  void without_listeners_the_writer_wakes_the_feed_only_for_its_samples() throws Exception {
+    AtomicInteger wakeups = new AtomicInteger();
+    vertx
+        .eventBus()
+        .addOutboundInterceptor(delivery -> {
+          if (delivery.message().address().equals(running.addresses.arrivals())) {
+            wakeups.incrementAndGet();
+          }
+          delivery.next();
+        });
+    long start = System.nanoTime();
+
+    for (int i = 0; i < 50; i++) {
+      await(running.local(RecordFactory.dialog(alice, bob, "unheard " + i, NOW)));
+    }
+
+    long samples = (System.nanoTime() - start) / 1_000_000 / RecentPositions.SAMPLE_MS;
+    assertThat(wakeups).hasValueBetween(1, 1 + (int) samples);
+  }
+
+  @Test
+  void a_stream_that_opens_between_two_samples_is_woken_by_every_write() throws Exception {
+    await(running.local(RecordFactory.dialog(alice, bob, "unheard", NOW)));
+    await(ask(new EventQuery.Read("listener", 7, bob, null, 0, 1_000)));
+
+    // A lost wakeup would not be repeated, since the samples do not advance the feed.
+    for (int i = 0; i < 50; i++) {
+      Message message = RecordFactory.dialog(alice, bob, "heard " + i, NOW);
+      await(running.local(message));
+      assertThat(next().deliveries().getFirst().event().record().key()).isEqualTo(message.key());
+    }
   }
 
   @Test

@@ -37,8 +37,11 @@ class ListenerTest {
           null,
           null);
 
-  private Future<?> send(String address, LiveEvents events) {
+  private Future<?> send(String address, LiveEvents events, boolean wantsReply) {
     sent.add(events);
+    if (!wantsReply) {
+      return Future.succeededFuture();
+    }
     unanswered.add(Promise.promise());
     return unanswered.getLast().future();
   }
@@ -62,6 +65,24 @@ class ListenerTest {
     audience.send();
     Delivery both = new Delivery(small, List.of(1L, 2L));
     assertThat(sent).containsExactly(new LiveEvents(1, List.of(both, both)));
+  }
+
+  @Test
+  void small_events_are_acknowledged_cumulatively_and_still_limited() {
+    open(1);
+    Event small = new Event("2-00000000", message("a"), ChatKind.DM, null, null);
+    while (!listener.streams().isEmpty()) {
+      audience.enqueue(small, audience.find(Tag.user(alice)));
+      audience.send();
+    }
+
+    assertThat(sent.size() * Listener.bytes(small))
+        .isBetween(Listener.MAX_UNANSWERED_BYTES / 2, 2 * Listener.MAX_UNANSWERED_BYTES);
+    assertThat(unanswered).hasSizeLessThan(sent.size() / 100);
+
+    sent.clear();
+    unanswered.forEach(Promise::complete);
+    assertThat(sent).as("the message that reveals the gap").hasSize(1);
   }
 
   private Message message(String text) {

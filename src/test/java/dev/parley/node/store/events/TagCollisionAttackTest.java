@@ -22,7 +22,7 @@ class TagCollisionAttackTest {
       new Subscriber(RecordFactory.user(1), new HashSet<>(Set.of(first, second)));
   private final SubscriberRegistry registry =
       new SubscriberRegistry(
-          (_, _) -> Future.succeededFuture(), new Random(1), SubscriberRegistry.MAX_MEMBERSHIPS);
+          (_, _, _) -> Future.succeededFuture(), new Random(1), SubscriberRegistry.MAX_MEMBERSHIPS);
   private final Listener listener = registry.touchListener("listener", 0);
 
   private static Hash id(int lastByte) {

@@ -42,7 +42,7 @@ public final class TestFeed {
             store.database, cursors, this::take, new Random(1), () -> nowMs, maxMemberships);
   }
 
-  private Future<?> take(String listener, LiveEvents told) {
+  private Future<?> take(String listener, LiveEvents told, boolean wantsReply) {
     sent.add(told);
     streams.forEach(stream -> stream.take(told));
     return Future.succeededFuture();
