@@ -52,8 +52,8 @@
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
 
-    <!-- What `mvn exec:exec` runs: a class below dev.parley, and its arguments. docs/internals/performance.md lists them. -->
-    <bench>system.benchmarks.WriterBenchmark</bench>
+    <!-- What `mvn exec:exec` runs: a class of the tests below dev.parley, such as a benchmark, and its arguments. -->
+    <program>system.benchmarks.WriterBenchmark</program>
   </properties>
 
   <dependencyManagement>
@@ -585,7 +585,7 @@
         <configuration>
           <executable>${java.home}/bin/java</executable>
           <classpathScope>test</classpathScope>
-          <commandlineArgs>-classpath %classpath dev.parley.${bench}</commandlineArgs>
+          <commandlineArgs>--enable-native-access=ALL-UNNAMED -classpath %classpath dev.parley.${program}</commandlineArgs>
         </configuration>
         <executions>
           <execution>

@@ -88,7 +88,7 @@ def table(curves):
 
 
 def measure():
-    command = ["mvn", "-q", "test-compile", "exec:exec", "-Dbench=system.benchmarks.LatencyBenchmark"]
+    command = ["mvn", "-q", "test-compile", "exec:exec", "-Dprogram=system.benchmarks.LatencyBenchmark"]
     output = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, text=True)
     if output.returncode != 0:
         sys.exit(output.stdout)

@@ -36,7 +36,8 @@ import java.util.concurrent.Callable;
 /// of which the first is the baseline. CPU times exclude the JIT compiler.
 ///
 /// - `start`: the time until a node is ready, and its memory then.
-/// - `reads`, `gzip-reads`: pages of 50 messages over TLS, 300 a second.
+/// - `reads`: pages of 50 messages with Chromium's headers, 300 a second and then as many as
+///   possible.
 /// - `sends`: 1 000 durable messages a second over TLS, to one node.
 /// - `replicated`: as `sends`, but two nodes make them durable.
 /// - `listeners`: as `replicated`, but half of the users have an event stream.
@@ -80,8 +81,7 @@ final class BuildsBenchmark {
       builds.add(
           switch (scenario) {
             case "start" -> start(Path.of(launcher));
-            case "reads" -> reads(LoadPlan.BROWSER_ENCODINGS);
-            case "gzip-reads" -> reads("gzip");
+            case "reads" -> reads();
             case "sends" -> sends(1, false);
             case "replicated" -> sends(2, false);
             case "listeners" -> sends(2, true);
@@ -119,19 +119,24 @@ final class BuildsBenchmark {
     };
   }
 
-  private Round reads(String encodings) throws Exception {
+  private Round reads() throws Exception {
     JarNode node = startNodes(1).getFirst();
-    LoadRun load = load(LoadPlan.Mode.READS, WriteConcern.ACCEPTED, encodings, node);
+    LoadRun load = load(LoadPlan.Mode.READS, WriteConcern.ACCEPTED, node);
     load.prefill();
     Benchmarks.warmUp(load, 3 * READ_RATE, node);
-    return () -> measure(load, READ_RATE, List.of(node));
+    return () -> {
+      Map<String, Double> figures = measure(load, READ_RATE, List.of(node));
+      measure(load, UNLIMITED_RATE, List.of(node))
+          .forEach((name, value) -> figures.put("at full load: " + name, value));
+      return figures;
+    };
   }
 
   private Round sends(int count, boolean hasListeners) throws Exception {
     List<JarNode> nodes = startNodes(count);
     JarNode first = nodes.getFirst();
     WriteConcern concern = count == 1 ? WriteConcern.COMMITTED : WriteConcern.REPLICATED;
-    LoadRun load = load(LoadPlan.Mode.WRITES, concern, LoadPlan.BROWSER_ENCODINGS, first);
+    LoadRun load = load(LoadPlan.Mode.WRITES, concern, first);
     if (hasListeners) {
       listen(first, load.users());
     }
@@ -163,9 +168,10 @@ final class BuildsBenchmark {
     return Benchmarks.startSiblings(network, certificate);
   }
 
-  private static LoadRun load(
-      LoadPlan.Mode mode, WriteConcern concern, String encodings, JarNode node) throws Exception {
-    LoadPlan plan = Benchmarks.plan(mode, concern, CONNECTIONS, Benchmarks.CHATS, encodings);
+  private static LoadRun load(LoadPlan.Mode mode, WriteConcern concern, JarNode node)
+      throws Exception {
+    LoadPlan plan =
+        Benchmarks.plan(mode, concern, CONNECTIONS, Benchmarks.CHATS, LoadPlan.BROWSER_ENCODINGS);
     return Benchmarks.load(plan, node.httpsUrl(), node);
   }
 
