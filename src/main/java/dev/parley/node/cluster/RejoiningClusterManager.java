@@ -167,7 +167,8 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
         new RegistrationListener() {
           @Override
           public boolean wantsUpdatesFor(String address) {
-            return router.wantsUpdatesFor(address);
+            // The manager delays updates, so one may be due after the caches have stopped.
+            return isActive() && router.wantsUpdatesFor(address);
           }
 
           @Override
