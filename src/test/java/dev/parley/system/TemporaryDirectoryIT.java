@@ -170,9 +170,8 @@ class TemporaryDirectoryIT {
 
   @Test
   void a_heap_that_is_too_small_gives_a_one_line_error() throws Exception {
-    ProcessBuilder starting =
-        Jar.process(directory, Map.of(), "node", "--http", "127.0.0.1:0", "--data", "data");
-    starting.command().replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx15m" : word);
+    String[] command = {"node", "--http", "127.0.0.1:0", "--data", "data"};
+    ProcessBuilder starting = Jar.withFlags(List.of("-Xmx7m"), directory, Map.of(), command);
     Process process = starting.redirectErrorStream(true).start();
     try {
       assertThat(process.inputReader().lines().filter(line -> !line.startsWith("20")))
