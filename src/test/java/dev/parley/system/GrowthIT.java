@@ -31,7 +31,7 @@ class GrowthIT {
 
   @BeforeAll
   static void fill(@TempDir Path directory) throws IOException {
-    large = LargeStore.in(directory.resolve("large"), RECORDS, _ -> {});
+    large = LargeStore.in(directory.resolve("large"), RECORDS);
     nodes = new LargeNodes(large, directory);
   }
 

@@ -49,12 +49,6 @@ public final class JsPeer implements AutoCloseable {
     return new JsPeer(JsProcess.shared(options.stack()), options, () -> {});
   }
 
-  /// Starts a peer in a process that it does not share.
-  public static JsPeer startAlone(JsOptions options) {
-    JsProcess process = JsProcess.start(options.stack());
-    return new JsPeer(process, options, process::close);
-  }
-
   public PeerId id() {
     return id;
   }
