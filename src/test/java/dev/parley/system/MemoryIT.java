@@ -35,8 +35,8 @@ class MemoryIT {
   /// Their live data fills the initial heap.
   private static final int MANY_STREAMS = 14_000;
 
-  /// The heap needs two or three cycles to grow, and loading classes causes as many.
-  private static final int MAX_MARKING_CYCLES = 8;
+  /// The heap needs two or three cycles to grow.
+  private static final int MAX_MARKING_CYCLES = 4;
 
   /// The young generation depends on the number of cores.
   private static final String MACHINE = "-XX:MaxRAM=8g -XX:ActiveProcessorCount=2";
@@ -79,6 +79,7 @@ class MemoryIT {
 
       assertThat(gc.pauses())
           .filteredOn(pause -> pause.description().contains("Concurrent Start"))
+          .filteredOn(pause -> !pause.description().contains("Metadata GC Threshold"))
           .hasSizeLessThanOrEqualTo(MAX_MARKING_CYCLES);
     }
   }

@@ -1,5 +1,11 @@
 package dev.parley.system;
 
+import static org.awaitility.Awaitility.await;
+import dev.parley.system.fixtures.Benchmarks;
+import dev.parley.client.WriteConcern;
+import dev.parley.cli.load.LoadRun;
+import dev.parley.cli.load.LoadPlan;
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -67,6 +73,22 @@ class TemporaryDirectoryIT {
     }
     assertThat(mounted).isEmptyDirectory();
     assertThat(data).isDirectoryNotContaining("glob:**parley-native*");
+  }
+
+  @Test
+  void zstd_is_available_if_the_temporary_directory_is_noexec() throws Exception {
+    Map<String, String> environment = new HashMap<>(JarNode.UNLIMITED);
+    environment.putAll(temporary(mount("noexec")));
+    try (JarNode node = JarNode.start(directory.resolve("data"), environment)) {
+      LoadPlan plan = Benchmarks.plan(LoadPlan.Mode.READS, WriteConcern.ACCEPTED, 2, 4, "zstd");
+      LoadRun load = Benchmarks.load(plan, node.url(), node);
+      load.prefill();
+
+      Benchmarks.requests(load, 10, 1);
+
+      Path libraries = Path.of("/proc", String.valueOf(node.pid()), "maps");
+      await().untilAsserted(() -> assertThat(libraries).content().contains("libzstd-jni"));
+    }
   }
 
   @Test

@@ -10,7 +10,6 @@ import java.util.List;
 public final class JsPeer implements AutoCloseable {
 
   private final JsProcess process;
-  private final Runnable end;
   private final int node;
   private final PeerId id;
   private final Multiaddr address;
@@ -33,9 +32,8 @@ public final class JsPeer implements AutoCloseable {
   /// What a process costs, in milliseconds of processor time and bytes.
   public record Usage(double cpu, long heap, long memory) {}
 
-  private JsPeer(JsProcess process, JsOptions options, Runnable end) {
+  private JsPeer(JsProcess process, JsOptions options) {
     this.process = process;
-    this.end = end;
     JsonObject arguments = new JsonObject().put("options", options.values());
     JsonObject started =
         (JsonObject) process.command("start", arguments, JsProcess.PATIENCE_SECONDS);
@@ -46,7 +44,7 @@ public final class JsPeer implements AutoCloseable {
 
   /// Starts a peer.
   public static JsPeer start(JsOptions options) {
-    return new JsPeer(JsProcess.shared(options.stack()), options, () -> {});
+    return new JsPeer(JsProcess.shared(options.stack()), options);
   }
 
   public PeerId id() {
@@ -269,10 +267,6 @@ public final class JsPeer implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      command("stop");
-    } finally {
-      end.run();
-    }
+    command("stop");
   }
 }
