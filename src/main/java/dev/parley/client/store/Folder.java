@@ -106,7 +106,9 @@ final class Folder {
         id,
         tag,
         database.cipher.seal(id, content.view()));
+    // The sum reads the whole folder, so it is computed only once the database is large enough.
     while (maxBytes < Long.MAX_VALUE
+        && database.size() > maxBytes
         && database.number("SELECT sum(length(content)) FROM documents WHERE folder = ?", tag)
             > maxBytes) {
       database.update(
