@@ -28,8 +28,7 @@ record ListenNotice(Level level, String text) {
   private static final ListenNotice NO_PORT_NEEDED =
       new ListenNotice(
           Level.INFO,
-          "this node needs no open port: it connects to the other nodes of its network. One of"
-              + " them needs a domain or http.url; see /docs/run/second-server");
+          "this node needs no open port: it connects to the other nodes of its network");
 
   static ListenNotice of(NetworkOptions options, Access access, WebSocketAccess webSocket) {
     List<String> outside = new ArrayList<>();

@@ -113,7 +113,7 @@ public final class MembershipSetup {
       throw cannotSaveRootKey(e);
     }
     LOG.info(
-        "created a private network{}. Whoever has {} owns it: save it with `parley save-keys`",
+        "created a private network{}. Whoever has {} owns it, so keep that file secret",
         options.access() == null ? ", because " + exposure.reason() : "",
         RootKeyFile.in(node.data()));
     if (hasRecords) {
