@@ -4,6 +4,7 @@ import { painted, prepareFirstScreen } from './ui/first-screen';
 import { pageEnvironment } from './ui/shared/environment';
 import { reportUnexpected } from './ui/shared/errors';
 import { confineFocus } from './ui/shared/frame';
+import { isHosted } from './ui/shared/single-chat';
 import { watchErrors } from './ui/uncaught-errors';
 
 const root = document.getElementById('parley')!;
@@ -18,7 +19,7 @@ async function start(): Promise<void> {
     let startEngine!: () => void;
     const firstScreen = new Promise<void>(resolve => (startEngine = resolve));
     const env = { ...pageEnvironment, firstScreen };
-    const parley = document.documentElement.hasAttribute('data-hosted')
+    const parley = isHosted
       ? await (await import('./ui/hosted')).startHosted(env, text => showFailure(root, text))
       : await openParley(env);
     if (!parley) return;

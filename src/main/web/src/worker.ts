@@ -237,7 +237,8 @@ let tap: { readonly chat: string; readonly received: () => void } | undefined;
 async function show(chat: string): Promise<void> {
   const received = new Promise<void>(resolve => (tap = { chat, received: resolve }));
   const own = tap;
-  const [client] = await openPages();
+  // A view of a single chat cannot open another one.
+  const client = (await openPages()).find(({ url }) => !url.includes('#view='));
   client?.postMessage({ chat });
   // The system brings the app to the front even where the worker may not.
   await (client?.focus() ?? scope.clients.openWindow(PAGE)).catch(() => undefined);

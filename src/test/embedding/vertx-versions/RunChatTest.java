@@ -3,7 +3,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/// Runs the test of the embedding guide, which VertxVersionsIT copies to ChatTest.java.
+/// Runs the test of a guide, which VertxVersionsIT copies to ChatTest.java.
 public class RunChatTest {
   public static void main(String[] args) {
     SummaryGeneratingListener results = new SummaryGeneratingListener();

@@ -19,6 +19,8 @@ const TIMEOUT_MS = 20_000;
 export interface HostedAccount {
   readonly network: string;
   readonly application: Application;
+  /** The path of the application's style sheet. */
+  readonly style_sheet: string | null;
   readonly key: string;
   readonly secret: string;
 }

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { useParley } from './shared/context';
 import { line } from './shared/descriptions';
 import { nameOf } from './shared/person';
+import { showsChat } from './shared/single-chat';
 import { useNotifications } from './use-notifications';
 import { dropOutdatedTarget } from './widgets/messages/reply-target';
 import { closeNotification, notify } from './widgets/notifications/notify';
@@ -17,7 +18,8 @@ export function Announcer(): JSX.Element {
     () =>
       parley.onArrival(arrival => {
         const author = nameOf(arrival.message.author);
-        setSaid({ id: arrival.message.id, text: `${author}: ${line(arrival.message.content, author, false)}` });
+        if (showsChat(arrival.chat.id))
+          setSaid({ id: arrival.message.id, text: `${author}: ${line(arrival.message.content, author, false)}` });
         notify(parley, arrival);
       }),
     [],

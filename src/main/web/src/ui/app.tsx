@@ -20,6 +20,7 @@ import { ParleyContext } from './shared/context';
 import { pageEnvironment } from './shared/environment';
 import { offersLink } from './shared/offers';
 import { replace, route } from './shared/route';
+import { isSingleChat } from './shared/single-chat';
 import { followTextSize } from './shared/text-size';
 import { preferred, setLanguage } from './shared/texts';
 import { followKeyboard } from './shared/viewport';
@@ -80,7 +81,7 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
  * It only navigates, and changes no data. The engine takes the code of a link for joining.
  */
 function openLink(parley: Parley): void {
-  if (!location.hash) return;
+  if (!location.hash || isSingleChat) return;
   if (keepChatLink() || !offersLink(location.hash)) return replace({ at: 'list' });
   const by = parley.people.readInvitation(location.hash);
   const purge = reportedIn(location.hash);

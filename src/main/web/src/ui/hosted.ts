@@ -3,7 +3,7 @@ import { computed } from '@preact/signals';
 import hostedTexts from 'texts:english-hosted';
 import { pageBase } from '../base-url';
 import { keepChatLink } from '../chat-link';
-import { type Environment, sleep } from '../engine/base/environment';
+import { type Environment, sleep, within } from '../engine/base/environment';
 import { fetchAccount, type HostedAccount, openHosted } from '../engine/hosted';
 import type { Parley } from '../model';
 import type { FailureText } from './screens/welcome/failed';
@@ -14,6 +14,8 @@ import { discardDraftFiles } from './widgets/files/draft-files';
 import { isLoginRequired, logIn } from './widgets/status/login-strip';
 
 const RETRY_MS = 5_000;
+/** How long the first screen waits for the application's style sheet. */
+const STYLE_SHEET_TIMEOUT_MS = 3_000;
 
 /** Takes the chats off the screen at once, since the navigation may be slow or fail. */
 function leave(navigate: () => void): void {
@@ -48,9 +50,23 @@ export async function startHosted(
   restrictOffers(account.application);
   // This runs before any render, and so also covers a route that the browser's history restores.
   route.subscribe(to => void (offersRoute(to) || replace({ at: 'list' })));
+  const styled = account.style_sheet && within(env, STYLE_SHEET_TIMEOUT_MS, loadStyleSheet(account.style_sheet));
   const parley = await openHosted(env, pageBase(), account);
   followSession(env, parley, account);
+  await styled;
   return parley;
+}
+
+/** Loads the application's style sheet, and tells hosted.css which of the variables it sets. */
+async function loadStyleSheet(href: string): Promise<void> {
+  const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href });
+  await new Promise(resolve => {
+    link.onload = link.onerror = resolve;
+    document.head.append(link);
+  });
+  const root = document.documentElement;
+  for (const name of ['accent', 'logo'])
+    root.toggleAttribute(`data-${name}`, getComputedStyle(root).getPropertyValue(`--parley-${name}`) !== '');
 }
 
 /** Asks for the account again whenever the session may have changed. The outbox stays for the same user. */

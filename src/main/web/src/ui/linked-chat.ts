@@ -1,20 +1,25 @@
 /** Opens the chat that a link names, and jumps to its message. */
 import { effect, signal, untracked } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { type ChatLink, takeChatLink } from '../chat-link';
+import { type ChatLink, chatLinkIn, takeChatLink } from '../chat-link';
 import type { ChatId, MessageId, Parley } from '../model';
 import { showToast } from './components/toast';
 import { reportUnexpected } from './shared/errors';
 import { findLinkedChat, openChat, tappedChatLink } from './shared/open-chat';
 import { go, replace, type Route, route } from './shared/route';
+import { isSingleChat, singleChat, singleChatFragment } from './shared/single-chat';
 import { t } from './shared/texts';
 import { jumpToQuoted } from './widgets/messages/quote-jump';
 
 /** The message to jump to when its chat has opened. */
 const linkedMessage = signal<{ readonly chat: ChatId; readonly message: MessageId } | undefined>(undefined);
 
+/** Whether the user is not in the chat that the view names. The view opens the chat when that changes. */
+export const isSingleChatMissing = signal(false);
+
 /** Follows links to chats and messages. Call it after the effect that opens the chat `open`. */
 export function useChatLinks(parley: Parley, open: ChatId | undefined): void {
+  useEffect(() => (isSingleChat ? openSingleChat(parley) : undefined), []);
   useEffect(() => followChatLinks(parley), []);
   const linked = linkedMessage.value;
   useEffect(() => {
@@ -47,15 +52,27 @@ async function firstSync(parley: Parley): Promise<void> {
   await parley.idle();
 }
 
+function openSingleChat(parley: Parley): (() => void) | undefined {
+  const link = chatLinkIn(singleChatFragment());
+  const reportMissing = (): void => void (isSingleChatMissing.value = true);
+  if (!link) return void reportMissing();
+  const show = (to: Route): void => {
+    if ('chat' in to) singleChat.value = to.chat;
+    replace(to);
+  };
+  return openWhenKnown(parley, link, show, reportMissing);
+}
+
 /** Opens the link that has led to this page, and later ones. Returns a stop function. */
 function followChatLinks(parley: Parley): () => void {
   let stopWaiting = (): void => undefined;
   const follow = (link: ChatLink | undefined, navigate: (to: Route) => void): void => {
     if (!link) return;
     stopWaiting();
-    stopWaiting = openWhenKnown(parley, link, navigate);
+    stopWaiting = openWhenKnown(parley, link, navigate, () => showToast(t('link.noChat')));
   };
-  const followKept = (): void => follow(takeChatLink(), replace);
+  // The kept link may be meant for another frame of this tab.
+  const followKept = (): void => follow(isSingleChat ? undefined : takeChatLink(), replace);
   followKept();
   // The app's own listener is older, and has kept the link by then.
   addEventListener('hashchange', followKept);
@@ -71,7 +88,12 @@ function followChatLinks(parley: Parley): () => void {
 }
 
 /** Waits for a chat that the device does not have yet, unless the user navigates meanwhile. */
-function openWhenKnown(parley: Parley, link: ChatLink, navigate: (to: Route) => void): () => void {
+function openWhenKnown(
+  parley: Parley,
+  link: ChatLink,
+  navigate: (to: Route) => void,
+  reportMissing: () => void,
+): () => void {
   const { target, message } = link;
   const from = route.peek();
   let isDone = false;
@@ -87,7 +109,7 @@ function openWhenKnown(parley: Parley, link: ChatLink, navigate: (to: Route) => 
     if (isDone) return;
     const isAddress = target.startsWith('0x');
     if (!isAddress && parley.chats.has(target)) show(target);
-    else if (!isAddress) showToast(t('link.noChat'));
+    else if (!isAddress) reportMissing();
     // Starting a dialog accepts it, which a stranger's link must not do unasked.
     else if (parley.access.peek() !== 'private') navigate({ at: 'invited', by: target });
     else show(await parley.people.dialog(target));

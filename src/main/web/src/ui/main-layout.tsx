@@ -6,8 +6,8 @@ import { Announcer } from './announcer';
 import { Logo } from './components/flag';
 import { lazy } from './components/lazy';
 import { present } from './components/modal';
-import { useChatLinks } from './linked-chat';
-import { ChatPane } from './screens/chat/chat';
+import { isSingleChatMissing, useChatLinks } from './linked-chat';
+import { ChatPane, OfflineStrip } from './screens/chat/chat';
 import { incoming } from './screens/chat/composer/shared-content';
 import { List } from './screens/list/list';
 import { FirstChat } from './screens/new-chat/lazy-first-chat';
@@ -17,6 +17,7 @@ import { useParley } from './shared/context';
 import { closeChat, openChat } from './shared/open-chat';
 import { awaitsChats, codeBeforeAccount, isCreatingAccount, openedLink } from './shared/opened-link';
 import { replace, route } from './shared/route';
+import { isSingleChat } from './shared/single-chat';
 import { t } from './shared/texts';
 import { columns } from './shared/viewport';
 import { listenToKeys } from './shortcuts';
@@ -46,7 +47,7 @@ export function MainLayout(): JSX.Element {
   }, [open]);
   useEffect(() => () => closeChat(parley), []);
   useChatLinks(parley, open);
-  useEffect(() => showUnreadCount(parley), []);
+  useEffect(() => (isSingleChat ? undefined : showUnreadCount(parley)), []);
   useEffect(() => watchUnsent(parley), []);
   return (
     <>
@@ -82,7 +83,7 @@ function Panes(): JSX.Element {
   const opened = useParley().opened.value;
   const at = route.value;
   const details = at.at === 'details' && opened?.id === at.chat ? opened : undefined;
-  const showsList = at.at === 'list' || at.at === 'joining';
+  const showsList = !isSingleChat && (at.at === 'list' || at.at === 'joining');
   const isNarrow = columns.value === 1;
   // A page that starts in a chat renders the list only when that is first uncovered.
   const hasList = useRef(false);
@@ -104,6 +105,18 @@ function Panes(): JSX.Element {
   );
 }
 
+/** What a view of a single chat shows until the device has that chat. */
+function AwaitedChat(): JSX.Element {
+  return (
+    <div class="awaited-chat">
+      <OfflineStrip />
+      <p class="idle centered quiet" role="status">
+        {isSingleChatMissing.value && t('link.noChat')}
+      </p>
+    </div>
+  );
+}
+
 function Pane(): JSX.Element | null {
   const parley = useParley();
   const opened = parley.opened.value;
@@ -112,6 +125,7 @@ function Pane(): JSX.Element | null {
     case 'list':
     case 'joining':
     case 'arriving':
+      if (isSingleChat) return <AwaitedChat />;
       if (parley.conversations.value.length === 0 && !awaitsChats(parley)) {
         return (
           <div class="first-chat-pane">

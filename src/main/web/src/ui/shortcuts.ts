@@ -4,6 +4,7 @@ import { searchedChat } from './screens/chat/search-state';
 import { closeView, endSearch, view } from './screens/list/view';
 import { deselectMessage, focusComposer, focusSearch, isComposerFocused, isInSelectedMessage } from './shared/focus';
 import { allowChatSwitch, closePanel, isPanel, route, startOver } from './shared/route';
+import { isSingleChat } from './shared/single-chat';
 
 /** The conversation before or after the open one; with `unread`, the next one with unread messages. */
 function neighbour(parley: Parley, step: 1 | -1, unread: boolean): ChatId | undefined {
@@ -69,7 +70,7 @@ export function listenToKeys(parley: Parley, help: () => void): () => void {
       const chat = neighbour(parley, key === 'ArrowUp' ? -1 : 1, event.shiftKey);
       allowChatSwitch();
       if (chat) startOver({ at: 'chat', chat });
-    } else if ((event.ctrlKey || event.metaKey) && key.toLowerCase() === 'k') {
+    } else if ((event.ctrlKey || event.metaKey) && key.toLowerCase() === 'k' && !isSingleChat) {
       focusSearch();
     } else if ((event.ctrlKey || event.metaKey) && key === 'z' && !hasText(event.target)) {
       if (!undoToast()) return;

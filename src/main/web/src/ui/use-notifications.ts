@@ -7,6 +7,7 @@ import { hasAttention } from './shared/attention';
 import { useParley } from './shared/context';
 import { reportUnexpected } from './shared/errors';
 import { allowChatSwitch, go, route } from './shared/route';
+import { isSingleChat } from './shared/single-chat';
 import { language } from './shared/texts';
 import { closeAllNotifications, closeNotification, notifyIfAway } from './widgets/notifications/notify';
 import { canPush } from './widgets/notifications/permission';
@@ -34,7 +35,8 @@ function storeLanguageForWorker(code: string): void {
 
 const closeWhenSeen = (): (() => void) =>
   hasAttention.subscribe(isSeen => {
-    if (isSeen) closeAllNotifications().catch(reportUnexpected);
+    // A view of a single chat has no list that would replace the notifications.
+    if (isSeen && !isSingleChat) closeAllNotifications().catch(reportUnexpected);
   });
 
 /** Notifies an admin of each new join request, once the applicant's name is known. */

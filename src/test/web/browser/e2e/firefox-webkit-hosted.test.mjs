@@ -14,8 +14,8 @@ test.beforeAll(async ({ nodes }) => {
   for (const name of ['firefox-esr', 'WebKitWebDriver', 'xvfb-run']) program(name);
   portal = await Portal.start(nodes, 'school');
   for (const [id, name] of Object.entries(names)) await portal.put(id, name);
-  await portal.post(await portal.createGroup('Class 5b', { anna: 'member', ben: 'admin' }), 'Homework is page 12');
-  await portal.post(await portal.createGroup('Choir', { cleo: 'member', dan: 'admin' }), 'Rehearsal at four');
+  await portal.post(await portal.group('Class 5b', { anna: 'member', ben: 'admin' }), 'Homework is page 12');
+  await portal.post(await portal.group('Choir', { cleo: 'member', dan: 'admin' }), 'Rehearsal at four');
 });
 
 const both = [];

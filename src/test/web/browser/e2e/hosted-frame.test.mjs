@@ -13,7 +13,7 @@ test.beforeAll(async ({ nodes }) => void (portal = await Portal.start(nodes, 'sc
 /** Creates a user, and a group with these unread texts. Returns the link to the group. */
 async function linkFor(id, ...texts) {
   await portal.put(id, id);
-  const group = await portal.createGroup('Class 5b', { [id]: 'member' });
+  const group = await portal.group('Class 5b', { [id]: 'member' }, `${id} ${texts}`);
   for (const text of texts) await portal.post(group, text);
   return portal.link(group);
 }

@@ -50,7 +50,7 @@ test('a second instance joins, and each call works at either', async ({ nodes })
   first = await Portal.start(nodes, 'first', { origin, settings });
   served.set(first.port, 0);
   await first.put('anna', 'Anna Smith');
-  group = await first.createGroup('Class 5b', { anna: 'member' });
+  group = await first.group('Class 5b', { anna: 'member' });
   await first.post(group, 'Homework is page 12');
 
   second = await Portal.start(nodes, 'second', {
@@ -62,7 +62,7 @@ test('a second instance joins, and each call works at either', async ({ nodes })
 
   await Promise.all([first, second].map(instance => instance.put('ben', 'Ben Jones')));
   await first.put('cleo', 'Cleo Park');
-  await second.setMembers(group, { anna: 'member', ben: 'member', cleo: 'member' });
+  await second.group('Class 5b', { anna: 'member', ben: 'member', cleo: 'member' });
   await second.post(group, 'And page 13');
   for (const instance of [first, second]) await expect.poll(() => instance.unread('anna')).toBe(2);
 });
@@ -91,7 +91,7 @@ test('users talk while their requests alternate, until the application removes o
 test('an instance that has founded a network of its own makes the browser delete nothing', async ({ nodes }) => {
   const mistaken = await Portal.start(nodes, 'mistaken', { origin, settings });
   await mistaken.put('anna', 'Anna Smith');
-  await mistaken.post(await mistaken.createGroup('Elsewhere', { anna: 'member' }), 'Another network');
+  await mistaken.post(await mistaken.group('Elsewhere', { anna: 'member' }), 'Another network');
   // A draft exists only in this browser's database.
   const composer = anna.getByRole('textbox', { name: 'Message', exact: true });
   await composer.fill('A draft');

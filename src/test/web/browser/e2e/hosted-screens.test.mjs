@@ -26,7 +26,7 @@ test.beforeAll(async ({ browser, nodes }) => {
     dan: 'Dan Wu',
   }))
     addresses[id] = await portal.put(id, name);
-  group = await portal.createGroup('Class 5b', { anna: 'member', ben: 'admin', cleo: 'member' });
+  group = await portal.group('Class 5b', { anna: 'member', ben: 'admin', cleo: 'member' });
   await portal.post(group, 'Homework is page 12');
   [anna, ben] = await Promise.all([portal.open(browser, 'anna', NARROW), portal.open(browser, 'ben')]);
 });
@@ -38,6 +38,7 @@ const FORBIDDEN = new RegExp(
     'log out|leave hill school|change name|read receipts|server status|manage club|reported message|this club',
     'end-to-end|only (you|members)\\b.*\\b(read|see)|nobody else can|safety number|verif',
     'href=docs',
+    'parley',
   ].join('|'),
   'i',
 );
@@ -96,7 +97,7 @@ async function actionsOnMessage(page, text) {
 
 async function actionsOnMember(page, name) {
   await button(details(page), new RegExp(name)).click();
-  return inspectLayer(page, /^(Added by|Created this chat|Joined on)/);
+  return inspectLayer(page, /^(Added by|Created this chat|Joined on|Admin$)/);
 }
 
 /** Goes to a route as the browser's Back and Forward buttons do. */
@@ -378,7 +379,7 @@ test('a user without chats is offered no invitation, and an iPhone no sign-in', 
 
   await inspect(dan, 'Tap a group to join it.');
   await press(dan, 'Settings');
-  await inspectLayers(dan, dan, [['Install Parley', 'Tap “Share” in Safari']]);
+  await inspectLayers(dan, dan, [[/^Install .Hill School/, 'Tap “Share” in Safari']]);
   await dan.context().close();
 });
 

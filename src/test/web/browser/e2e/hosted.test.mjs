@@ -21,7 +21,7 @@ test.beforeAll(async ({ nodes }) => {
   portal = await Portal.start(nodes, 'school');
   for (const [id, name] of Object.entries({ anna: 'Anna Smith', ben: 'Ben Jones', cleo: 'Cleo Park' }))
     addresses[id] = await portal.put(id, name);
-  group = await portal.createGroup('Class 5b', { anna: 'member', ben: 'admin' });
+  group = await portal.group('Class 5b', { anna: 'member', ben: 'admin' });
   await portal.post(group, 'Homework is page 12');
 });
 
@@ -87,7 +87,7 @@ test('a user who was added and written to reads all of it at her first visit, wh
   await Promise.all([anna, ben].map(page => page.goto('about:blank')));
   // Concurrent calls must not show as a change of role.
   const members = { anna: 'member', ben: 'admin', cleo: 'member' };
-  await Promise.all([portal.setMembers(group, members), portal.setMembers(group, members)]);
+  await Promise.all([portal.group('Class 5b', members), portal.group('Class 5b', members)]);
 
   const cleo = await portal.open(browser, 'cleo');
 
@@ -129,7 +129,7 @@ test('the link to a message opens it for another member', async () => {
 });
 
 test('a link to a group of others says so', async () => {
-  await ben.goto(await portal.link(await portal.createGroup('Staff', { anna: 'member' })));
+  await ben.goto(await portal.link(await portal.group('Staff', { anna: 'member' })));
 
   await ben.getByText('This link is for a chat that you’re not in.').first().waitFor();
 });

@@ -22,6 +22,14 @@ export class Portal {
     return portal;
   }
 
+  /** Stops the application, runs `meanwhile`, and starts the application again. */
+  async restart(meanwhile) {
+    await this.node.stop();
+    meanwhile();
+    await this.node.start();
+    await this.node.ask('portal', this.port, this.chat);
+  }
+
   async #run(command, values = {}) {
     const request = { method: 'POST', body: JSON.stringify(values) };
     const response = await fetch(`http://127.0.0.1:${this.port}/test/${command}`, request);
@@ -33,8 +41,14 @@ export class Portal {
   put = (id, name) => this.#run('put', { id, name });
   remove = (id, erase = false) => this.#run('remove', { id, erase });
   unread = async id => Number(await this.#run('unread', { id }));
-  /** @param members `member` or `admin` by user id */
-  setMembers = (group, members) => this.#run('members', { id: group, members });
+  /**
+   * Creates or updates a group, and returns its id.
+   * @param members `member` or `admin` by user id
+   */
+  group = (title, members, key = title) => this.#run('group', { id: key, title, members });
+  /** Writes as a user. */
+  write = (id, to, text) => this.#run('write', { id, to, text });
+  view = to => this.#run('view', { id: to });
   /** @param to a group's id or a user's address */
   post = (to, text) => this.#run('post', { id: to, text });
   link = to => this.#run('link', { id: to });
@@ -43,17 +57,13 @@ export class Portal {
   /** Makes the lookup of sessions fail, or work again. */
   setOutage = isOn => this.#run('outage', { isOn });
 
-  async createGroup(title, members) {
-    const group = await this.#run('group', { title });
-    await this.setMembers(group, members);
-    return group;
-  }
+  logIn = (page, id) => page.context().request.post(`${this.origin}/login`, { form: { user: id }, maxRedirects: 0 });
 
   /** Logs in with a new browser profile, and opens the chat as a page of its own. */
   async open(browser, id, options) {
     const page = await openPage(browser, `${this.origin}/login`, options);
     // The home page has the chat in a frame, which would start only to be left.
-    await page.context().request.post(`${this.origin}/login`, { form: { user: id }, maxRedirects: 0 });
+    await this.logIn(page, id);
     await page.goto(this.chat);
     return page;
   }

@@ -66,7 +66,7 @@ final class Accounts {
     HostedAccount user = keys.user(id);
     RosterStatus status = roster.awaitStatusOf(user.address());
     if (status == RosterStatus.STRANGER) {
-      await(network.add(user.address(), Role.MEMBER));
+      await(application.groups().add(networkId, user.address(), Role.MEMBER));
     } else if (!status.isPerson()) {
       throw new RefusedException(
           NOT_ALLOWED,
@@ -98,6 +98,19 @@ final class Accounts {
   private static boolean hasSameItems(IdentityBlob known, IdentityBlob wanted) {
     return known.items().size() == wanted.items().size()
         && known.items().containsAll(wanted.items());
+  }
+
+  /// Returns the account of a user who was admitted and not removed. It may run concurrently.
+  HostedAccount require(String id) {
+    HostedAccount user = keys.user(id);
+    RosterStatus status = roster.awaitStatusesOf(List.of(user.address())).getFirst();
+    if (status == RosterStatus.STRANGER) {
+      throw unknown(List.of(id));
+    }
+    if (!status.isPerson()) {
+      throw new RefusedException(NOT_ALLOWED, "the user " + id + " was removed");
+    }
+    return user;
   }
 
   void remove(String id, boolean erase) {

@@ -7,10 +7,13 @@ import dev.parley.base.Preview;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Procedures;
+import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatClientImpl;
+import dev.parley.client.e2ee.GroupCache;
 import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.JoinLink;
@@ -23,8 +26,10 @@ import dev.parley.node.config.UrlFile;
 import dev.parley.node.http.server.LocalMachine;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.records.SigningString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -36,15 +41,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Gives the users of an application a chat by its own login. Thread-safe; no method blocks.
+/// Adds chat to an application, whose login also logs its users in to the chat. Thread-safe; no
+/// method blocks.
 ///
 /// ```
 /// ChatHost host = ChatHost.create(vertx, node, secret, "Hill School").await();
 /// router.route("/chat/*").subRouter(
 ///     host.router(context -> Future.succeededFuture(logins.userOf(context)), "/login"));
 /// host.put("4711", "Anna Smith").await();
+/// host.group("class-5b", "Class 5b", Map.of("4711", Role.MEMBER)).await();
 /// ```
 ///
 /// All keys derive from one secret, so **the application can read every chat, and write as any
@@ -58,6 +66,9 @@ public final class ChatHost {
   private static final Duration STREAM_LIFETIME = Duration.ofMinutes(5);
   private static final Duration RETRY = Duration.ofSeconds(30);
 
+  /// Browsers read two slashes, or a slash and a backslash, as the start of another host's URL.
+  private static final Pattern ABSOLUTE_PATH = Pattern.compile("/[^/\\\\\\s]\\S*");
+
   private final Vertx vertx;
   private final Parley node;
   private final Hash network;
@@ -65,9 +76,10 @@ public final class ChatHost {
   private final KeyDerivation keys;
   private final Procedures procedures;
   private final ChatClientImpl application;
+  private final GroupCache verifiedOps;
   private final Roster roster;
   private final Accounts accounts;
-  private final GroupMembers groups;
+  private final Groups groups;
   private final UnreadCounter unread;
   private final SerialExecutor accountChanges;
   private final SerialExecutor groupChanges;
@@ -79,21 +91,36 @@ public final class ChatHost {
     this.name = name;
     this.keys = new KeyDerivation(network, secret);
     HostedAccount own = keys.application();
-    NodeOptions options = optionsOf(node);
-    URI url = URI.create(UrlFile.localUrl(options.http().host(), node.httpPort()));
-    ParleyClientImpl client =
-        ParleyClientImpl.create(
-            vertx, ClientOptions.of(url, own.key()).withClock(options.clock()).withRetry(RETRY));
-    ChatStorageImpl storage = ChatStorageImpl.inMemory();
-    OwnKeys.supply(storage.keys(), own.secret().toArray());
+    ParleyClientImpl client = connect(own);
     this.procedures = client.procedures();
+    ChatStorageImpl storage = storageOf(own);
     this.application = ChatClientImpl.of(client, storage);
+    this.verifiedOps = storage.groups();
     this.roster = new Roster(vertx, Addresses.of(node.peerId()), client);
     this.accounts = new Accounts(client, network, keys, roster);
-    this.groups = new GroupMembers(application, keys, roster);
+    this.groups =
+        new Groups(
+            application,
+            new RequestSigner(own.key(), SigningString.PLAIN, node.peerId()),
+            keys,
+            roster);
     this.unread = new UnreadCounter(client, roster);
     this.accountChanges = new SerialExecutor(vertx, procedures);
     this.groupChanges = new SerialExecutor(vertx, procedures);
+  }
+
+  /// Returns a client of the node's own port, where a key needs no session.
+  private ParleyClientImpl connect(HostedAccount account) {
+    NodeOptions options = optionsOf(node);
+    URI url = URI.create(UrlFile.localUrl(options.http().host(), node.httpPort()));
+    return ParleyClientImpl.create(
+        vertx, ClientOptions.of(url, account.key()).withClock(options.clock()).withRetry(RETRY));
+  }
+
+  private static ChatStorageImpl storageOf(HostedAccount account) {
+    ChatStorageImpl storage = ChatStorageImpl.inMemory();
+    OwnKeys.supply(storage.keys(), account.secret().toArray());
+    return storage;
   }
 
   /// Connects to a node of this process. At the first start, the application's own account becomes
@@ -171,19 +198,37 @@ public final class ChatHost {
   ///   logout. A future that fails, or takes ten seconds, counts as an outage and not as a logout.
   /// @param loginUrl where the browser is sent without a session, such as `/login`
   public Router router(Function<RoutingContext, Future<@Nullable String>> userId, String loginUrl) {
-    return router(userId, loginUrl, STREAM_LIFETIME);
+    return router(userId, loginUrl, null, STREAM_LIFETIME);
+  }
+
+  /// Like [#router(Function, String)], with a web client that also loads a style sheet of the
+  /// application. The style sheet can set the variables `--parley-accent`, `--parley-accent-dark`,
+  /// `--parley-font`, `--parley-logo` and `--parley-logo-dark` on `:root`.
+  ///
+  /// @param styleSheet an absolute path on the application's origin, such as `/static/chat.css`
+  /// @throws IllegalArgumentException if `styleSheet` is not such a path
+  public Router router(
+      Function<RoutingContext, Future<@Nullable String>> userId,
+      String loginUrl,
+      String styleSheet) {
+    if (!ABSOLUTE_PATH.matcher(styleSheet).matches()) {
+      throw new IllegalArgumentException(
+          "the style sheet must be a path such as /static/chat.css, not " + styleSheet);
+    }
+    return router(userId, loginUrl, styleSheet, STREAM_LIFETIME);
   }
 
   Router router(
       Function<RoutingContext, Future<@Nullable String>> userId,
       String loginUrl,
+      @Nullable String styleSheet,
       Duration streamLifetime) {
     Sessions sessions = new Sessions(requireNonNull(userId, "userId"), keys);
     JsonObject description =
         JsonObject.of(
             "network", network.toHex(),
-            "application",
-                JsonObject.of("name", name, "address", application.address().toString()));
+            "application", JsonObject.of("name", name, "address", application.address().toString()),
+            "style_sheet", styleSheet);
     RecordPolicy policy = new RecordPolicy(roster, network, application.address());
     SessionGuard guard = new SessionGuard(sessions, roster, policy, streamLifetime);
     return new HostRouter(sessions, description, requireNonNull(loginUrl, "loginUrl"))
@@ -212,24 +257,54 @@ public final class ChatHost {
     return accountChanges.run(() -> accounts.remove(id, erase));
   }
 
-  /// Makes exactly these users the members of a group or channel that [#chat] has created. New
-  /// members can read its earlier messages, unless it was created without history. Removed users
-  /// are skipped. The call is idempotent.
+  /// Creates or updates the group with a key, so that it has this title and exactly these members.
+  /// New members can read its earlier messages. Removed users are skipped. The call is idempotent,
+  /// and writes nothing if nothing has changed.
   ///
+  /// @param key the application's permanent name for the group, such as `ticket-4711`
+  /// @param title is cut to 256 bytes of UTF-8, and loses its invisible characters
   /// @param members [Role#MEMBER] or [Role#ADMIN] by id. A group's admins moderate it.
-  /// @return fails with a [RefusedException] whose reason is `NOT_FOUND` if an id was never [#put];
-  ///   all other changes are made then
-  public Future<Void> setMembers(Hash group, Map<String, Role> members) {
+  /// @return the same as [#group(String)]. Fails with a [RefusedException] whose reason is
+  ///   `NOT_FOUND` if an id was never [#put]; all other changes are made then.
+  public Future<Recipient.Group> group(String key, String title, Map<String, Role> members) {
+    return upsert(ChatKind.GROUP, key, title, members);
+  }
+
+  /// Returns the group with a key, whether or not it exists yet. This only computes its id.
+  public Recipient.Group group(String key) {
+    return new Recipient.Group(groups.idOf(ChatKind.GROUP, key));
+  }
+
+  /// Like [#group(String, String, Map)], for a channel, in which only admins post. A channel and a
+  /// group with the same key are different chats.
+  public Future<Recipient.Group> channel(String key, String title, Map<String, Role> members) {
+    return upsert(ChatKind.CHANNEL, key, title, members);
+  }
+
+  /// Returns the channel with a key, whether or not it exists yet. This only computes its id.
+  public Recipient.Group channel(String key) {
+    return new Recipient.Group(groups.idOf(ChatKind.CHANNEL, key));
+  }
+
+  private Future<Recipient.Group> upsert(
+      ChatKind kind, String key, String title, Map<String, Role> members) {
     Map<String, Role> copy = new LinkedHashMap<>(members);
-    return groupChanges.run(() -> {
-      if (group.equals(network)) {
-        throw new IllegalArgumentException("the network is not a group: use put and remove");
-      }
+    return groupChanges.call(() -> {
       if (!copy.values().stream().allMatch(role -> role == Role.MEMBER || role == Role.ADMIN)) {
         throw new IllegalArgumentException("a role in a group must be MEMBER or ADMIN");
       }
-      groups.set(group, copy);
+      String fitted = DisplayName.ofGroup(requireNonNull(title, "title"));
+      return new Recipient.Group(groups.upsert(kind, key, fitted, copy));
     });
+  }
+
+  /// Returns the URL of a view that shows only one chat, for the `src` of a frame. The view is not
+  /// an access control: its user can still open the whole web client.
+  ///
+  /// @param page the URL at which [#router] is mounted, such as `/chat/`
+  /// @param chat a group, or the user whose dialog the view shows
+  public URI view(URI page, Recipient chat) {
+    return page.resolve("#view=" + chat);
   }
 
   /// Counts the unread messages in a user's 200 most recent chats, for a badge in the application's
@@ -244,10 +319,34 @@ public final class ChatHost {
     return keys.user(id).address();
   }
 
-  /// Returns the application's own account, which creates groups and posts notices. Its storage is
-  /// in memory. It closes with Vert.x; closing it earlier also ends this host.
+  /// Returns the application's own account, which posts notices in its groups. Its storage is in
+  /// memory. It closes with Vert.x; closing it earlier also ends this host.
   public ChatClient chat() {
     return application;
+  }
+
+  /// Returns a new client that reads and writes as a user, and that the caller must close. It needs
+  /// no session, and is not subject to the checks of [#router]. Reading writes no record, and so
+  /// marks nothing as read.
+  ///
+  /// @return fails with a [RefusedException] whose reason is `NOT_FOUND` for an id that was never
+  ///   [#put], and `NOT_ALLOWED` for one that was removed
+  public Future<ChatClient> chatAs(String id) {
+    return procedures.call(() -> {
+      HostedAccount user = accounts.require(id);
+      ChatStorageImpl storage = storageOf(user);
+      // Verifying the whole roster again would take most of a short-lived client's time.
+      await(application.encrypted().keyChanges());
+      verifiedOps.copyRosterTo(storage.groups());
+      ChatClientImpl client = ChatClientImpl.passive(connect(user), storage);
+      // The settings say whom the user has blocked, and which chats she has deleted.
+      return await(
+          client
+              .devices()
+              .sync()
+              .<ChatClient>map(client)
+              .recover(failure -> client.close().transform(_ -> Future.failedFuture(failure))));
+    });
   }
 
   /// Creates a link by which the node of one more instance can join within a day. Give its URL to

@@ -6,9 +6,12 @@ import dev.parley.base.Utf8;
 import dev.parley.client.cipher.Hkdf;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
+import java.util.Arrays;
 
-/// Derives all accounts from the application's secret, so that nothing is stored, and instances
-/// agree without coordination. The network id is the salt, so each network has accounts of its own.
+/// Derives all accounts and group ids from the application's secret, so that nothing is stored, and
+/// instances agree without coordination. The network id is the salt, so each network has accounts
+/// of its own.
 final class KeyDerivation {
 
   static final int SECRET_BYTES = 32;
@@ -30,6 +33,14 @@ final class KeyDerivation {
       throw new IllegalArgumentException("a user's id must not be empty");
     }
     return HostedAccount.of(derive("user key", id), derive("user secret", id));
+  }
+
+  /// Returns the nonce of the group or channel that the application names by a key.
+  Bytes groupNonce(String key) {
+    if (requireNonNull(key, "a group's key").isEmpty()) {
+      throw new IllegalArgumentException("a group's key must not be empty");
+    }
+    return Bytes.of(Arrays.copyOf(derive("group nonce", key), Limits.NONCE_BYTES));
   }
 
   private byte[] derive(String purpose, String id) {

@@ -330,7 +330,9 @@ export class GroupView {
 
   private show(event: OpEvent, state: GroupState): Message[] {
     const { op, shown, wasMember } = event;
-    if (isLimited(op.role) || op.op === 'purge') return [];
+    if (isLimited(op.role) || op.op === 'purge' || isUndated(op)) return [];
+    if (op.op === 'set_title' && isUndated(state.create) && op.prev?.join() === state.create.op_id)
+      return this.keepsTitle(op) ? [] : [this.line(op.op_id, op.author, shown, { type: 'member', change: 'created' })];
     if (isByNode(op, state) && this.isHousekeeping(event, state)) return [];
     if (isByNode(op, state) && op.op === 'remove')
       return [
@@ -439,6 +441,9 @@ export class GroupView {
     return { type: 'member', change: role === 'admin' ? 'made_admin' : 'made_member', ...whom };
   }
 }
+
+/** A hosting application's create has no date and no title. The op that gives the first title gets its notice. */
+const isUndated = ({ op, ts }: Op): boolean => op === 'create' && ts === 0;
 
 const isDemotion = (state: GroupState, { op_id, target }: Op): boolean =>
   membershipsOf(state, target).some(({ role, endedBy }) => role === 'admin' && endedBy?.op_id === op_id);

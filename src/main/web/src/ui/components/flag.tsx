@@ -82,9 +82,15 @@ export function FlagShapes(): JSX.Element {
   );
 }
 
-function FlagSvg({ flag, shape, size }: { flag: Flag; shape: FlagShape; size: number }): JSX.Element {
+interface Frame {
+  shape: FlagShape;
+  size: number;
+  isLogo?: boolean;
+}
+
+function FlagSvg({ flag, ...frame }: Frame & { flag: Flag }): JSX.Element {
   return (
-    <Shaped shape={shape} size={size}>
+    <Shaped {...frame}>
       <path fill={flag.ground} d="M0 0h12v12H0z" />
       <path fill={flag.figure} fill-rule="evenodd" d={flag.pattern} />
     </Shaped>
@@ -92,9 +98,9 @@ function FlagSvg({ flag, shape, size }: { flag: Flag; shape: FlagShape; size: nu
 }
 
 /** Draws something inside a flag's shape. */
-function Shaped({ shape, size, children }: { shape: FlagShape; size: number; children: ComponentChildren }) {
+function Shaped({ shape, size, isLogo, children }: Frame & { children: ComponentChildren }) {
   return (
-    <svg class="flag" width={size} height={size} viewBox="0 0 12 12" aria-hidden="true">
+    <svg class={isLogo ? 'flag logo' : 'flag'} width={size} height={size} viewBox="0 0 12 12" aria-hidden="true">
       <g clip-path={`url(#${shape}-flag)`}>
         {children}
         <path class="hem" d={SHAPES[shape]} />
@@ -129,7 +135,7 @@ function Initials({ letters, address, shape }: { letters: string[]; address: str
           style={{
             background: 'var(--name-colour)',
             color: 'var(--on-peter)',
-            font: `600 ${[22, 18, 15][letters.length - 1]}px/48px system-ui`,
+            font: `600 ${[22, 18, 15][letters.length - 1]}px/48px var(--text)`,
             textAlign: 'center',
             whiteSpace: 'nowrap',
             // The other shapes lose some of their right side.
@@ -154,8 +160,9 @@ interface Props {
 
 /** The avatar of a person, a group, a channel or a node. A person's colour outlasts a key change. */
 export function FlagOf({ address: key, name = '', shape = 'dialog', size = 48, picture }: Props): JSX.Element {
-  const { people } = useParley();
+  const { application, people } = useParley();
   const [broken, setBroken] = useState<string>();
+  if (key === application?.address && 'logo' in document.documentElement.dataset) return <Logo size={size} />;
   const address = shape === 'dialog' ? people.firstKey(key) : key;
   const letters = initialsOf(name);
   const hasPhoto = !!picture && picture !== broken;
@@ -199,7 +206,7 @@ export function NoteFlag({ size = 48 }: { size?: number }): JSX.Element {
   );
 }
 
-/** Parley's logo: the signal flag P, called the Blue Peter. */
+/** Parley's logo: the signal flag P, called the Blue Peter. A hosting application can replace it. */
 export function Logo({ size = 28 }: { size?: number }): JSX.Element {
-  return <FlagSvg flag={{ ground: BLUE, figure: WHITE, pattern: PATTERNS[0] }} shape="dialog" size={size} />;
+  return <FlagSvg flag={{ ground: BLUE, figure: WHITE, pattern: PATTERNS[0] }} shape="dialog" size={size} isLogo />;
 }

@@ -2,10 +2,11 @@ import { signal } from '@preact/signals';
 import { LOGIN_QUERY } from '../../base-url';
 import type { Address, ChatId } from '../../model';
 import type { Reported } from '../../report-link';
+import { isSingleChat, showsChat } from './single-chat';
 
 /**
  * The current route. It is kept in `history.state` and not in the URL, which would record who talks with whom. Only the
- * operator's page has its own URL.
+ * operator's page has its own URL. A view of a single chat leaves the history to the page that frames it.
  */
 export type Route =
   | { readonly at: 'list'; readonly view?: ListView }
@@ -48,11 +49,12 @@ const LIST: HistoryEntry = { route: { at: 'list' }, depth: 0, extra: 0 };
 const isHistoryEntry = (state: unknown): state is HistoryEntry =>
   typeof state === 'object' && state !== null && 'extra' in state;
 
-const stored = (): HistoryEntry => (isHistoryEntry(history.state) ? history.state : LIST);
+const stored = (): HistoryEntry => (!isSingleChat && isHistoryEntry(history.state) ? history.state : LIST);
 
 let here = stored();
 // Give the initial entry a state, so that only entries of newly opened links have none.
-history.replaceState(here, '', location.search === LOGIN_QUERY ? location.pathname + location.hash : undefined);
+if (!isSingleChat)
+  history.replaceState(here, '', location.search === LOGIN_QUERY ? location.pathname + location.hash : undefined);
 
 export const route = signal<Route>(here.route);
 
@@ -81,7 +83,8 @@ const addressOf = (to: Route): string =>
   location.pathname + (to.at === 'operator' ? `#${to.page ?? to.at}` : linkFragment);
 
 function store(place: HistoryEntry, how: 'pushState' | 'replaceState'): void {
-  history[how]((here = place), '', addressOf(place.route));
+  here = place;
+  if (!isSingleChat) history[how](place, '', addressOf(place.route));
 }
 
 /** Puts the code of an invite link into the address, or takes it out. */
@@ -105,6 +108,7 @@ function show(next: Route): void {
 const skipExtraEntries = (): void => history.go(-Math.min(here.extra + 1, Math.max(1, history.length - 1)));
 
 addEventListener('popstate', () => {
+  if (isSingleChat) return;
   const from = here;
   here = stored();
   const staysInRoute = from.extra > 0 && isHistoryEntry(history.state) && here.depth === from.depth - 1;
@@ -143,22 +147,26 @@ addEventListener('click', allowChatSwitch, { capture: true });
 const divertsWriting = (next: Route): boolean =>
   isWriting && 'chat' in here.route && 'chat' in next && next.chat !== here.route.chat;
 
+const leavesSingleChat = (next: Route): boolean => isSingleChat && !('chat' in next && showsChat(next.chat));
+
+const isDropped = (next: Route): boolean => divertsWriting(next) || leavesSingleChat(next);
+
 export function go(next: Route): void {
-  if (same(route.peek(), next) || divertsWriting(next)) return;
+  if (same(route.peek(), next) || isDropped(next)) return;
   store({ route: next, depth: here.depth + 1, extra: 0, opener: isPanel(next) ? here : undefined }, 'pushState');
   show(next);
 }
 
 /** Navigates so that Back does not return to the current route. */
 export function replace(next: Route): void {
-  if (divertsWriting(next)) return;
+  if (isDropped(next)) return;
   store({ ...here, route: next }, 'replaceState');
   show(next);
 }
 
 /** Navigates at the end of a task. Back then leads to the list, and not through the task's steps. */
 export function startOver(next: Route): void {
-  if (divertsWriting(next)) return;
+  if (isDropped(next)) return;
   if (next.at !== 'list' && here.depth === here.extra) {
     replace(LIST.route);
     return go(next);
@@ -169,7 +177,8 @@ export function startOver(next: Route): void {
 
 /** Returns to the previous route, or to the list if there is none. */
 export function back(): void {
-  if (here.depth === here.extra) replace(LIST.route);
+  if (isSingleChat) closePanel();
+  else if (here.depth === here.extra) replace(LIST.route);
   else skipExtraEntries();
 }
 
@@ -180,7 +189,7 @@ export function back(): void {
 export function closePanel(): void {
   const { route: panel, depth, opener = LIST } = here;
   const next: Route = panel.at === 'details' ? { at: 'chat', chat: panel.chat } : opener.route;
-  if (!same(next, opener.route)) return replace(next);
+  if (isSingleChat || !same(next, opener.route)) return replace(next);
   store({ ...opener, depth, extra: opener.extra + depth - opener.depth }, 'replaceState');
   show(next);
 }

@@ -8,6 +8,7 @@ import { pageBase } from '../../base-url';
 import { NotLoaded } from '../../engine/base/errors';
 import { reserveNames } from '../../engine/protocol/names';
 import type en from '../../texts/en.json';
+import { isHosted } from './single-chat';
 
 type Plural = { readonly [form in Intl.LDMLPluralRule]?: string } & { readonly other: string };
 type Texts = { readonly [key: string]: string | Plural };
@@ -85,8 +86,9 @@ export const splitAtValues = (text: string): string[] => text.split(/[\u2068\u20
 
 const club = (): string => (clubName.value ? isolate(clubName.value) : t('club.unknown'));
 
+/** Fills in the placeholders. The users of a hosted page know it by the application's name. */
 export const fill = (text: string, values: Values): string =>
-  text.replace(/\{(\w+)\}/g, (_, name: string) =>
+  (isHosted && clubName.value ? text.replaceAll('Parley', '{club}') : text).replace(/\{(\w+)\}/g, (_, name: string) =>
     name === 'club' && !values[name] ? club() : isolate(values[name] ?? ''),
   );
 

@@ -1,10 +1,11 @@
 import { signal } from '@preact/signals';
+import { isSingleChat } from './single-chat';
 import { onViewportChange } from '../../workarounds';
 
 const TWO_COLUMNS = matchMedia('(width >= 45rem)');
 const THREE_COLUMNS = matchMedia('(width >= 68.75rem)');
 
-const countColumns = (): 1 | 2 | 3 => (THREE_COLUMNS.matches ? 3 : TWO_COLUMNS.matches ? 2 : 1);
+const countColumns = (): 1 | 2 | 3 => (isSingleChat || !TWO_COLUMNS.matches ? 1 : THREE_COLUMNS.matches ? 3 : 2);
 
 /** How many of list, chat and details fit side by side. */
 export const columns = signal(countColumns());

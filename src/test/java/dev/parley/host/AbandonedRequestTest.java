@@ -44,7 +44,7 @@ class AbandonedRequestTest {
   void start(@TempDir Path data) {
     test = new TestHost(data);
     test.put("anna", "ben");
-    slowSession = test.mount(test.host.router(this::lookUpUntilClosed, "/login", LIFETIME));
+    slowSession = test.mount(test.host.router(this::lookUpUntilClosed, "/login", null, LIFETIME));
   }
 
   @AfterEach
@@ -56,7 +56,8 @@ class AbandonedRequestTest {
   void other_users_keep_getting_their_events() throws IOException {
     Hash group = test.group(Map.of("anna", Role.MEMBER, "ben", Role.MEMBER));
     abandon("/events");
-    URI expiring = test.mount(test.host.router(_ -> Future.succeededFuture("anna"), "/", LIFETIME));
+    URI expiring =
+        test.mount(test.host.router(_ -> Future.succeededFuture("anna"), "/", null, LIFETIME));
     try (Request later = new Request(expiring, "anna", "/events")) {
       later.awaitText("\r\n0\r\n\r\n");
     }

@@ -6,6 +6,7 @@ import static dev.parley.protocol.Role.MEMBER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
+import dev.parley.client.ClosedException;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatEvent;
@@ -18,14 +19,12 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,16 +118,16 @@ class ChatHostStartTest {
     Hash group;
     try (TestHost first = new TestHost(data)) {
       first.put("anna", "ben", "cleo");
-      group = first.group(Map.of("anna", MEMBER));
+      group = await(first.host.group("5b", "Class 5b", Map.of("anna", MEMBER))).chat();
       await(first.device("anna").send(new Recipient.Group(group), "under the first key"));
-      await(first.host.setMembers(group, Map.of("ben", MEMBER)));
+      await(first.host.group("5b", "Class 5b", Map.of("ben", MEMBER)));
       for (int i = 0; i < 120; i++) {
         await(first.host.chat().send(new Recipient.Group(group), "notice " + i));
       }
     }
 
     try (TestHost second = new TestHost(data)) {
-      await(second.host.setMembers(group, Map.of("ben", MEMBER, "cleo", MEMBER)));
+      await(second.host.group("5b", "Class 5b", Map.of("ben", MEMBER, "cleo", MEMBER)));
 
       assertThat(second.texts("cleo", new Recipient.Group(group)))
           .hasSize(121)
@@ -137,7 +136,7 @@ class ChatHostStartTest {
   }
 
   @Test
-  void a_cursor_delivers_the_missed_messages_from_a_copy_of_the_data(@TempDir Path copy)
+  void a_cursor_delivers_the_missed_messages_from_a_copy_of_the_data(@TempDir Path other)
       throws IOException {
     String cursor;
     try (TestHost first = new TestHost(data)) {
@@ -147,13 +146,8 @@ class ChatHostStartTest {
       cursor = await(ready.future()).cursor();
       await(first.device("anna").send(new Recipient.Peer(first.host.chat().address()), "missed"));
     }
-    try (Stream<Path> files = Files.walk(data)) {
-      for (Path file : files.skip(1).toList()) {
-        Files.copy(file, copy.resolve(data.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
-      }
-    }
 
-    try (TestHost second = new TestHost(copy)) {
+    try (TestHost second = new TestHost(TestHost.copy(data, other.resolve("copy")))) {
       BlockingQueue<ChatEvent> events = new LinkedBlockingQueue<>();
       second.host.chat().events(cursor).handler(events::add);
 
@@ -165,6 +159,25 @@ class ChatHostStartTest {
                   .anyMatch(event ->
                       event instanceof ChatEvent.Received it
                           && it.message().text().equals("missed")));
+    }
+  }
+
+  @Test
+  void calls_fail_as_closed_once_the_node_has_stopped() {
+    try (TestHost test = new TestHost(data)) {
+      test.put("anna");
+
+      await(test.node.close());
+
+      ChatHost host = test.host;
+      assertThat(
+              List.of(
+                  host.unread("anna"),
+                  host.put("ben", "Ben"),
+                  host.remove("anna", false),
+                  host.chatAs("anna"),
+                  host.group("5b", "Class 5b", Map.of())))
+          .allSatisfy(call -> assertThat(failure(call)).isInstanceOf(ClosedException.class));
     }
   }
 

@@ -5,10 +5,9 @@ import static dev.parley.Wait.failure;
 import static dev.parley.protocol.Role.ADMIN;
 import static dev.parley.protocol.Role.MEMBER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.parley.client.MemberPage;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
 import dev.parley.client.WriteConcern;
@@ -19,7 +18,6 @@ import dev.parley.client.devices.MapEntry;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.devices.WebSettings;
 import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
@@ -29,12 +27,14 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +42,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class ChatHostTest {
@@ -77,12 +79,8 @@ class ChatHostTest {
     await(host.put(ben, "Ben"));
   }
 
-  private static ParleyClientImpl application() {
-    return ((ChatClientImpl) host.chat()).encrypted().plain();
-  }
-
   private static int opsOf(Hash chat) {
-    return await(application().groups().ops(chat)).size();
+    return await(test.application().groups().ops(chat)).size();
   }
 
   private static int rosterOps() {
@@ -90,13 +88,12 @@ class ChatHostTest {
   }
 
   private static Identity identityOf(String id) {
-    return await(application().identity(host.address(id))).orElseThrow();
+    return await(test.application().identity(host.address(id))).orElseThrow();
   }
 
-  private static Map<Address, Role> membersOf(Hash group) {
-    return await(application().groups().members(group, 100, null)).members().stream()
-        .filter(member -> !member.address().equals(host.chat().address()))
-        .collect(Collectors.toMap(MemberPage.Member::address, MemberPage.Member::role));
+  /// Upserts the group of this test.
+  private Future<Recipient.Group> upsert(Map<String, Role> members) {
+    return host.group(anna, "Class 5b", members);
   }
 
   private static RefusedException.Reason reasonOf(Future<?> call) {
@@ -193,48 +190,100 @@ class ChatHostTest {
 
   @Test
   void a_group_gets_exactly_the_given_members_and_roles() {
-    Hash group = test.group(Map.of(anna, ADMIN, ben, MEMBER));
+    Hash group = await(upsert(Map.of(anna, ADMIN, ben, MEMBER))).chat();
 
-    await(host.setMembers(group, Map.of(anna, MEMBER, ben, ADMIN)));
-    assertThat(membersOf(group))
+    await(upsert(Map.of(anna, MEMBER, ben, ADMIN)));
+    assertThat(test.membersOf(group))
         .isEqualTo(Map.of(host.address(anna), MEMBER, host.address(ben), ADMIN));
 
-    await(host.setMembers(group, Map.of(anna, MEMBER)));
+    await(upsert(Map.of(anna, MEMBER)));
     int ops = opsOf(group);
-    await(host.setMembers(group, Map.of(anna, MEMBER)));
+    await(upsert(Map.of(anna, MEMBER)));
 
-    assertThat(membersOf(group)).isEqualTo(Map.of(host.address(anna), MEMBER));
+    assertThat(test.membersOf(group)).isEqualTo(Map.of(host.address(anna), MEMBER));
     assertThat(opsOf(group)).isEqualTo(ops);
   }
 
   @Test
   void an_unknown_member_is_an_error_that_delays_no_other_change() {
-    Hash group = test.group(Map.of(anna, MEMBER));
+    Hash group = await(upsert(Map.of(anna, MEMBER))).chat();
 
-    assertThat(failure(host.setMembers(group, Map.of(ben, MEMBER, "a typo", MEMBER))))
+    assertThat(failure(upsert(Map.of(ben, MEMBER, "a typo", MEMBER))))
         .isInstanceOf(RefusedException.class)
         .hasMessageContaining("a typo");
-    assertThat(membersOf(group)).containsOnlyKeys(host.address(ben));
+    assertThat(test.membersOf(group)).containsOnlyKeys(host.address(ben));
   }
 
   @Test
   void a_removed_user_is_taken_out_of_a_group_that_still_lists_her() {
-    Hash group = test.group(Map.of(anna, MEMBER, ben, MEMBER));
+    Hash group = await(upsert(Map.of(anna, MEMBER, ben, MEMBER))).chat();
     await(host.remove(anna, false));
 
-    await(host.setMembers(group, Map.of(anna, MEMBER, ben, MEMBER)));
+    await(upsert(Map.of(anna, MEMBER, ben, MEMBER)));
 
-    assertThat(membersOf(group)).containsOnlyKeys(host.address(ben));
+    assertThat(test.membersOf(group)).containsOnlyKeys(host.address(ben));
   }
 
   @Test
-  void no_user_becomes_an_admin_of_the_network_or_a_node() {
-    Hash group = test.group(Map.of());
+  void an_invalid_key_or_role_is_refused() {
+    assertThat(failure(host.group("", "Class 5b", Map.of())))
+        .isInstanceOf(IllegalArgumentException.class);
+    assertThat(failure(upsert(Map.of(anna, Role.NODE))))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
 
-    assertThat(failure(host.setMembers(test.node.networkId(), Map.of(anna, ADMIN))))
-        .isInstanceOf(IllegalArgumentException.class);
-    assertThat(failure(host.setMembers(group, Map.of(anna, Role.NODE))))
-        .isInstanceOf(IllegalArgumentException.class);
+  @Test
+  void a_key_names_one_group_and_one_channel() {
+    Recipient.Group linked = host.group(anna);
+
+    Recipient.Group group = await(upsert(Map.of(anna, MEMBER)));
+    Recipient.Group channel = await(host.channel(anna, "News", Map.of(anna, MEMBER)));
+
+    assertThat(group).isEqualTo(linked).isNotEqualTo(channel).isNotEqualTo(host.group(ben));
+    assertThat(channel).isEqualTo(host.channel(anna));
+    Hash notice = await(host.chat().send(channel, "a notice")).receipt().key();
+    await(test.device(anna).react(channel, notice, "👍"));
+    assertThat(failure(test.device(anna).send(channel, "a post"))).isNotNull();
+  }
+
+  @Test
+  void a_new_title_is_cut_and_keeps_the_picture() {
+    Hash group = await(upsert(Map.of(anna, ADMIN))).chat();
+    await(test.device(anna).groups().setPicture(group, PICTURE));
+
+    await(host.group(anna, "ä".repeat(200), Map.of(anna, ADMIN)));
+    int ops = opsOf(group);
+    await(host.group(anna, "ä".repeat(200), Map.of(anna, ADMIN)));
+
+    assertThat(await(test.device(anna).group(group)).title()).isEqualTo("ä".repeat(128));
+    assertThat(await(test.device(anna).groups().picture(group))).isPresent();
+    assertThat(opsOf(group)).isEqualTo(ops);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "chat.css",
+        "https://a.example/c.css",
+        "//a.example",
+        "/\\a.example",
+        "/\t/a.example"
+      })
+  void a_style_sheet_of_another_origin_is_refused(String url) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> host.router(_ -> Future.succeededFuture(), "/login", url));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"docs", "docs/build/chat-host", "api", "api/scalar.js", "openapi.json"})
+  void the_documentation_is_not_on_the_applications_domain(String path) throws Exception {
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      HttpRequest request = HttpRequest.newBuilder(test.sessionOf(null).resolve(path)).build();
+
+      assertThat(http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode())
+          .isEqualTo(404);
+    }
   }
 
   @Test

@@ -18,12 +18,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -51,11 +48,7 @@ class GuardedReuploadTest {
       before.put("anna", "mallory");
       moderated = before.group(Map.of("anna", MEMBER, "mallory", ADMIN));
     }
-    try (Stream<Path> files = Files.walk(data)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, backup.resolve(data.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
-      }
-    }
+    TestHost.copy(data, backup);
     try (TestHost lost = new TestHost(data)) {
       ParleyClientImpl mallory = lost.client("mallory");
       ChatClientImpl anna = lost.device("anna");

@@ -5,7 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.MalformedException;
+import dev.parley.client.http.RequestSigner;
+import dev.parley.crypto.SigningKey;
+import dev.parley.libp2p.keys.KeyType;
+import dev.parley.libp2p.keys.PrivateKey;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.records.SigningString;
 import org.junit.jupiter.api.Test;
 
 class KeyDerivationTest {
@@ -23,6 +31,23 @@ class KeyDerivationTest {
         .isEqualTo("416021b47fab01f454e76ebbb9517630df8f0e5e12c0836537ad90c92c4ab972");
     assertThat(keys.application().secret().toHex())
         .isEqualTo("d51055cba1e961bd6ec50b5441cc3715e155353393adaae0b08437df5d5867b9");
+  }
+
+  /// Any change would fork all groups of all applications.
+  @Test
+  void the_create_op_of_a_group_never_changes() {
+    NodeId anyNode =
+        NodeId.of(
+            PrivateKey.of(KeyType.SECP256K1, SigningKey.random().privateKey()).peerId().bytes());
+    RequestSigner signer =
+        new RequestSigner(keys.application().key(), SigningString.PLAIN, anyNode);
+    Bytes nonce = keys.groupNonce("5b");
+
+    assertThat(nonce.toHex()).isEqualTo("3173841a7bf12f6c0c54d24fe012c9d2");
+    assertThat(Groups.createOp(signer, ChatKind.GROUP, nonce).key().toHex())
+        .isEqualTo("d85021f766555ae41328175679ef49cbc922b584ee17c220fc3309a1182ad50d");
+    assertThat(Groups.createOp(signer, ChatKind.CHANNEL, nonce).key().toHex())
+        .isEqualTo("7a136dc6452d705ebba2527b5b8100a47b63cef5456c9435207d7e3cda22193d");
   }
 
   @Test

@@ -320,7 +320,7 @@ class SessionGuardTest {
     URI url =
         test.mount(
             test.host.router(
-                _ -> Future.succeededFuture("anna"), "/login", Duration.ofMillis(200)));
+                _ -> Future.succeededFuture("anna"), "/login", null, Duration.ofMillis(200)));
 
     assertThat(send(signed(url, annasKey, "GET", "/events", "")).statusCode()).isEqualTo(200);
   }

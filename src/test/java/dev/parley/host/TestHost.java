@@ -2,9 +2,11 @@ package dev.parley.host;
 
 import static dev.parley.Wait.await;
 import static dev.parley.Wait.failure;
+import static dev.parley.node.cluster.TestMember.SECRET;
 
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
+import dev.parley.client.MemberPage;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
@@ -15,7 +17,7 @@ import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import io.vertx.core.Future;
@@ -23,11 +25,17 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// An application with a [ChatHost]. The Java client has no cookies, so each session is a path
 /// prefix with a router of its own.
@@ -95,9 +103,35 @@ final class TestHost implements AutoCloseable {
 
   /// Returns a new device of a user.
   ChatClientImpl device(String id) {
+    return ChatClientImpl.of(client(id), storage(id));
+  }
+
+  /// Returns the storage of a new device of a user.
+  ChatStorageImpl storage(String id) {
     ChatStorageImpl storage = ChatStorageImpl.inMemory();
     OwnKeys.supply(storage.keys(), account(id).secret().toArray());
-    return ChatClientImpl.of(client(id), storage);
+    return storage;
+  }
+
+  ParleyClientImpl application() {
+    return ((ChatClientImpl) host.chat()).encrypted().plain();
+  }
+
+  /// Returns the roles of a group's users, as the node reports them.
+  Map<Address, Role> membersOf(Hash group) {
+    return await(application().groups().members(group, 100, null)).members().stream()
+        .filter(member -> !member.address().equals(host.chat().address()))
+        .collect(Collectors.toMap(MemberPage.Member::address, MemberPage.Member::role));
+  }
+
+  /// Copies a data directory, and returns the copy.
+  static Path copy(Path data, Path copy) throws IOException {
+    try (Stream<Path> files = Files.walk(data)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, copy.resolve(data.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+    return copy;
   }
 
   /// Admits users, each with her id as her name.
@@ -106,9 +140,7 @@ final class TestHost implements AutoCloseable {
   }
 
   Hash group(Map<String, Role> members) {
-    Hash group = await(host.chat().groups().create(ChatKind.GROUP, "Class 5b")).chat();
-    await(host.setMembers(group, members));
-    return group;
+    return await(host.group(UUID.randomUUID().toString(), "Class 5b", members)).chat();
   }
 
   /// Whether the node tells a user in her own session that she was removed.

@@ -42,6 +42,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Maven builds the project in `src/test/embedding/example` against the library and its pom, and
@@ -241,16 +243,41 @@ class EmbeddingIT {
   }
 
   @Test
-  void the_portal_serves_its_own_pages_and_those_of_the_node() {
+  void the_portal_serves_its_pages_and_the_node_its_documentation() throws IOException {
     String anna = portal.logIn("anna", "apple");
 
-    assertThat(portal.get("/", anna).body()).contains("<iframe", "/chat/#chat=");
+    assertThat(portal.get("/", anna).body()).contains("<iframe", "/chat/#view=");
     assertThat(portal.get("/static/unread.js", anna).statusCode()).isEqualTo(200);
-    assertThat(portal.get("/chat/docs/reference/commands", anna).body())
+    assertThat(portal.get("/chat/account", anna).body()).contains("/static/chat.css");
+    String node = Files.readString(directory.resolve("data/chat/url")).strip();
+    assertThat(portal.get(node + "/docs/reference/commands", anna).body())
         .contains("without the libraries of the command");
-    assertThat(portal.get("/chat/api/scalar.js", anna))
+    assertThat(portal.get(node + "/api/scalar.js", anna))
         .returns(200, HttpResponse::statusCode)
         .matches(script -> !script.body().isEmpty());
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  void the_fat_jar_of_the_guide_has_one_platforms_libraries_and_runs(@TempDir Path other)
+      throws Exception {
+    String guide = Files.readString(Path.of("src/main/resources/docs/build/embedding.md"));
+    String plugin = guide.split("### Build a fat jar")[1].split("```xml\n")[1].split("```")[0];
+    HostProject shaded = new HostProject(Path.of("src/test/embedding/example"), other);
+    Path pom = other.resolve("app/pom.xml");
+    String build = "<build><plugins>" + plugin + "</plugins></build></project>";
+    Files.writeString(pom, Files.readString(pom).replace("</project>", build));
+
+    shaded.maven("-pl", "app", "package");
+
+    Path jar = other.resolve("app/target/lib/app-1.0.jar");
+    assertThat(Files.size(jar) / 1e6).as("megabytes").isBetween(30.0, 55.0);
+    try (InteractiveProcess process = shaded.java("-jar", jar.toString(), "0", "data")) {
+      Portal slim = new Portal(process, URI.create(wordAfter("Open ", process)));
+      slim.post("/notices", slim.logIn("rivera", "chalk"), NOTICE);
+      assertThat(slim.get("/unread", slim.logIn("ben", "banana")).body()).isEqualTo("1");
+      assertThat(process.errors()).doesNotContain("WARN", "Exception", "Error", "ERROR");
+    }
   }
 
   @Test

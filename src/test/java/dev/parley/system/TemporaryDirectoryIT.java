@@ -1,19 +1,18 @@
 package dev.parley.system;
 
-import static org.awaitility.Awaitility.await;
-import dev.parley.system.fixtures.Benchmarks;
-import dev.parley.client.WriteConcern;
-import dev.parley.cli.load.LoadRun;
-import dev.parley.cli.load.LoadPlan;
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.Programs;
 import dev.parley.cli.InProcessCli;
+import dev.parley.cli.load.LoadPlan;
+import dev.parley.cli.load.LoadRun;
+import dev.parley.client.WriteConcern;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.db.StoreOptions;
+import dev.parley.system.fixtures.Benchmarks;
 import dev.parley.system.fixtures.Jar;
 import dev.parley.system.fixtures.Jar.Result;
 import dev.parley.system.fixtures.JarNode;
@@ -24,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

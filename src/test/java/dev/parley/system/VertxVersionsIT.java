@@ -127,15 +127,22 @@ class VertxVersionsIT {
 
   @ParameterizedTest
   @MethodSource("supported")
-  void the_test_of_the_guide_passes_and_logs_no_warning(String version) throws Exception {
-    String guide = Files.readString(Path.of("src/main/resources/docs/build/embedding.md"));
-    String test = guide.split("## Test with vertx-junit5")[1].split("```java\n")[1].split("```")[0];
+  void the_tests_of_the_guides_pass_and_log_no_warning(String version) throws Exception {
+    runTestOf("embedding.md", "## Test with vertx-junit5", version);
+    runTestOf("chat-host.md", "### Test with JUnit", version);
+  }
+
+  private static void runTestOf(String page, String heading, String version) throws Exception {
+    String guide = Files.readString(Path.of("src/main/resources/docs/build", page));
+    String test = guide.split(heading)[1].split("```java\n")[1].split("```")[0];
     Files.writeString(directory.resolve("ChatTest.java"), test);
 
     try (InteractiveProcess program = run(version, "RunChatTest")) {
       assertThat(program.exitCode()).as(program.errors()).isZero();
       assertThat(program.output()).as(program.errors()).contains("passed: 1");
-      assertThat(program.errors()).contains("INFO").doesNotContain("WARN", "ERROR");
+      assertThat(program.errors())
+          .contains("INFO")
+          .doesNotContain("WARN", "ERROR", "save-keys", "domain");
     }
   }
 

@@ -94,25 +94,28 @@ public final class ChatClientImpl implements ChatClient {
   private final HousekeepingSchedule housekeeping;
   private final PurgedDeletes purgedDeletes;
   private final KnownNodes nodes;
+  private final boolean isPassive;
   private final AtomicBoolean isErasing = new AtomicBoolean();
 
   /// The event streams that the application still references.
   private final Set<ChatStream<?>> streams =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-  private ChatClientImpl(ParleyClientImpl plain, ChatStorageImpl storage) {
+  private ChatClientImpl(ParleyClientImpl plain, ChatStorageImpl storage, boolean isPassive) {
     this.storage = storage;
+    this.isPassive = isPassive;
     this.procedures = plain.procedures();
     this.client =
         EncryptedClient.of(
             plain.reportingTo(this::keepSigned),
             storage.keys(),
             storage.groups(),
-            this::isAccepted,
+            (asker, chat) -> isPassive ? Future.succeededFuture(false) : isAccepted(asker, chat),
             storage.history()::newestHlcBy);
     this.reader = new ChatReader(client, storage);
     this.devices =
-        new DevicesClient(client, storage.shared(), () -> procedures.call(reader::blocking));
+        new DevicesClient(
+            client, storage.shared(), () -> procedures.call(reader::blocking), isPassive);
     this.files = FileClient.of(client, storage.document("uploads"));
     this.writer = new ChatWriter(reader, files, devices);
     this.housekeeping = new HousekeepingSchedule(reader);
@@ -145,7 +148,13 @@ public final class ChatClientImpl implements ChatClient {
   }
 
   public static ChatClientImpl of(ParleyClient client, ChatStorage storage) {
-    return new ChatClientImpl((ParleyClientImpl) client, ChatStorageImpl.of(storage));
+    return new ChatClientImpl((ParleyClientImpl) client, ChatStorageImpl.of(storage), false);
+  }
+
+  /// Creates a client that writes a record only when a call asks for one. It neither requests nor
+  /// shares missing keys, and leaves all housekeeping to the user's other devices.
+  public static ChatClientImpl passive(ParleyClientImpl client, ChatStorageImpl storage) {
+    return new ChatClientImpl(client, storage, true);
   }
 
   @Override
@@ -339,12 +348,15 @@ public final class ChatClientImpl implements ChatClient {
 
   /// Starts the periodic tasks that are due. They are driven by incoming events instead of a timer.
   void runPeriodicTasks(LiveEvent event) {
-    if (!(event instanceof LiveEvent.Interrupted)) {
+    if (event instanceof LiveEvent.Interrupted) {
+      return;
+    }
+    if (!isPassive) {
       housekeeping.runIfDue();
       purgedDeletes.note(event);
-      eraseDue();
-      devices.tick();
     }
+    eraseDue();
+    devices.tick();
   }
 
   /// Terminates expired links and departed admins, and copies purged deletes, for applications that

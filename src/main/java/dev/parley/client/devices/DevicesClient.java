@@ -49,8 +49,13 @@ public final class DevicesClient {
   private final AtomicBoolean isRetryScheduled = new AtomicBoolean();
   private volatile long lastRunMs;
 
+  /// Whether a sync also sends. A passive client starts to send with the first change by a call.
+  private volatile boolean sends;
+
   /// @param apply called whenever the settings may have changed; a procedure blocks on its result
-  public DevicesClient(EncryptedClient client, DeviceMap map, Supplier<Future<?>> apply) {
+  public DevicesClient(
+      EncryptedClient client, DeviceMap map, Supplier<Future<?>> apply, boolean isPassive) {
+    this.sends = !isPassive;
     this.client = client.plain();
     this.procedures = this.client.procedures();
     this.map = map;
@@ -76,7 +81,9 @@ public final class DevicesClient {
     try {
       exchange.read();
       await(apply.get());
-      exchange.send();
+      if (sends) {
+        exchange.send();
+      }
       failures.set(0);
     } catch (RuntimeException e) {
       if (e instanceof UnconfirmedException || Retries.isTemporary(e)) {
@@ -183,6 +190,7 @@ public final class DevicesClient {
   private Future<Void> change(Consumer<MapState> change) {
     return procedures.run(() -> {
       map.change(change);
+      sends = true;
       await(apply.get());
       await(sync().otherwiseEmpty());
     });

@@ -137,6 +137,15 @@ public final class GroupCache {
     write(NETWORK, new History(List.of(), List.of(), id.toHex()));
   }
 
+  /// Copies the verified roster to a new device of the same node, which then downloads only the
+  /// newer ops.
+  public void copyRosterTo(GroupCache other) {
+    Hash network = network();
+    if (network != null) {
+      other.write(network, read(network));
+    }
+  }
+
   private static byte[] encode(History history) {
     CborOutput out = new CborOutput(512 * history.ops().size());
     out.text(history.cursor()).array(history.ops().size());

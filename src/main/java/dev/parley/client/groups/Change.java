@@ -55,7 +55,7 @@ public record Change(
   /// Creates a no-op set_title, which repeats the title and terms of the current title op. It omits
   /// the timer and the history setting: they stay in effect anyway, and repeating them could undo a
   /// concurrent change.
-  static Change sameTitle(MemberOp titled) {
+  public static Change sameTitle(MemberOp titled) {
     return title(titled.title())
         .withTerms(
             Stream.of(Term.TIMER, Term.HISTORY, Term.RESPONSES, Term.LISTED, Term.INVITER)

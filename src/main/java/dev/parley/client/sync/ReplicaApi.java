@@ -8,7 +8,9 @@ import dev.parley.client.ConversationPage;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
+import dev.parley.client.RefusedException;
 import dev.parley.client.http.JsonFields;
+import dev.parley.client.http.JsonTrees;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.Results.RejectedImpl;
 import dev.parley.client.http.SignedRequests;
@@ -18,6 +20,8 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.json.ReuploadJson;
+import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -36,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The HTTP requests by which a device lists, compares and re-uploads records. Signatures are
 /// verified lazily, since the device already has most of the listed messages.
-final class ReplicaApi {
+public final class ReplicaApi {
 
   /// The most chats that a node compares at once, and the most rows of a page.
   static final int MAX_COMPARED = 256;
@@ -52,7 +56,7 @@ final class ReplicaApi {
 
   private final ParleyClientImpl client;
 
-  ReplicaApi(ParleyClientImpl client) {
+  public ReplicaApi(ParleyClientImpl client) {
     this.client = client;
   }
 
@@ -238,6 +242,15 @@ final class ReplicaApi {
                       json -> atMost(some.size(), JsonFields.hashes(json, kind)))));
     }
     return missing;
+  }
+
+  /// Re-uploads one op. Blocks, and fails if the node rejects the op.
+  public void reupload(MemberOp op) {
+    String code = post("ops", JsonArray.of(JsonTrees.of(ReuploadJson::writeOp, op))).get(op.key());
+    if (code != null) {
+      throw new RefusedException(
+          RefusedException.Reason.CONFLICT, "the node has rejected a change of a group: " + code);
+    }
   }
 
   /// Re-uploads records, and returns the error code of each rejected one.

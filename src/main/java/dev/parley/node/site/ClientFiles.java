@@ -20,6 +20,8 @@ public final class ClientFiles {
   /// The directory of the client's files, whose names contain content hashes.
   public static final String DIRECTORY = "/client/";
 
+  static final String ICON = "/favicon.svg";
+
   private static final String RESOURCES = "/web" + DIRECTORY;
 
   /// A strict Content Security Policy, because the web client holds keys: only its own scripts run,
@@ -34,9 +36,9 @@ public final class ClientFiles {
           + " worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
           + " require-trusted-types-for 'script'; trusted-types parley-worker";
 
-  /// An application may show its hosted web client in a frame.
+  /// An application may show its hosted web client in a frame, and in its own font.
   private static final String HOSTED_POLICY =
-      POLICY.replace("frame-ancestors 'none'", "frame-ancestors 'self'");
+      POLICY.replace("frame-ancestors 'none'", "frame-ancestors 'self'; font-src 'self'");
 
   /// The tags for link previews, which describe an invite link.
   private static final Pattern PREVIEW_TAGS = Pattern.compile("(?m)^ *<meta property=\"og:.*\n");
@@ -97,9 +99,9 @@ public final class ClientFiles {
     return WORKER.equals("/" + name) ? WORKER : DIRECTORY + name;
   }
 
-  /// Returns the files that differ in a hosted web client; empty without the client. The service
-  /// worker is changed too, so that it replaces that of a plain web client at the same URL, and
-  /// drops the cached page. It then has no valid hash of the page, and so never caches it.
+  /// Returns the files of a hosted web client; empty without the client. The service worker is
+  /// changed too, so that it replaces that of a plain web client at the same URL, and drops the
+  /// cached page. It then has no valid hash of the page, and so never caches it.
   static Map<String, Page> hosted(Map<String, Page> plain) {
     if (!plain.containsKey("/")) {
       return Map.of();
@@ -109,11 +111,11 @@ public final class ClientFiles {
         Base64.getEncoder().encodeToString(Hash.sha256(html.getBytes(StandardCharsets.UTF_8)));
     String marked =
         PREVIEW_TAGS.matcher(html).replaceAll("").replace("<html ", "<html data-hosted ");
-    return Map.of(
-        "/",
-        Page.html(HOSTED_POLICY, marked),
-        WORKER,
-        requireNonNull(plain.get(WORKER)).replacing(hash, "hosted"));
+    Map<String, Page> files = new HashMap<>(plain);
+    files.keySet().removeIf(path -> !path.startsWith(DIRECTORY) && !path.equals(ICON));
+    files.put("/", Page.html(HOSTED_POLICY, marked));
+    files.put(WORKER, requireNonNull(plain.get(WORKER)).replacing(hash, "hosted"));
+    return Map.copyOf(files);
   }
 
   /// Whether a Content Security Policy is that of the web client's page.

@@ -75,7 +75,7 @@ public final class Pages {
     pages.put("/openapi.json", Page.file("application/json", Resources.bytes("/openapi.json")));
     pages.put(
         "/style.css", Page.file("text/css; charset=utf-8", Resources.bytes("/web/style.css")));
-    pages.put("/favicon.svg", Page.file("image/svg+xml", Resources.bytes("/web/favicon.svg")));
+    pages.put(ClientFiles.ICON, Page.file("image/svg+xml", Resources.bytes("/web/favicon.svg")));
     return pages;
   }
 
@@ -94,11 +94,10 @@ public final class Pages {
         : once(articles, vertx, this::renderArticles).map(all -> all.get(articlePath(path)));
   }
 
-  /// Like [#find], but with a web client that gets its account from the application.
+  /// Like [#find], but has only the files of a web client that gets its account from the
+  /// application. The documentation does not belong on the application's domain.
   public Future<@Nullable Page> findHosted(String path, Vertx vertx) {
-    return once(hosted, vertx, () -> ClientFiles.hosted(files()))
-        .compose(own ->
-            own.containsKey(path) ? Future.succeededFuture(own.get(path)) : find(path, vertx));
+    return once(hosted, vertx, () -> ClientFiles.hosted(files())).map(pages -> pages.get(path));
   }
 
   /// Maps a URL path to its article. Without the web client, the home page is the documentation.

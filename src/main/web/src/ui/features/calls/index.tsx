@@ -7,6 +7,7 @@ import { present } from '../../components/modal';
 import { Card } from '../../components/row';
 import { SwitchRow } from '../../components/switch';
 import { useParley } from '../../shared/context';
+import { showsChat } from '../../shared/single-chat';
 import { t } from '../../shared/texts';
 import type { FeatureContext, UiFeature } from '../feature';
 import { CallLine, invitationOf, JoinBar, listPreview } from './in-chat';
@@ -20,7 +21,9 @@ function Overlay(): JSX.Element {
   return (
     <>
       {current.value && <CurrentCall key={current.value} session={current.value} />}
-      {incoming.value && <IncomingCall key={incoming.value.message.id} call={incoming.value} />}
+      {incoming.value && showsChat(incoming.value.chat.id) && (
+        <IncomingCall key={incoming.value.message.id} call={incoming.value} />
+      )}
     </>
   );
 }
@@ -78,7 +81,8 @@ export const calls: UiFeature = {
     const session = liveSession(parley);
     const isChatCovered = session !== undefined && session !== minimized.value;
     // Reading an invitation would cancel the push to the user's other devices.
-    return isChatCovered || parley.features.calls.incoming.value !== undefined;
+    const incoming = parley.features.calls.incoming.value;
+    return isChatCovered || (incoming !== undefined && showsChat(incoming.chat.id));
   },
   defersUpdate: parley => liveSession(parley) !== undefined,
 };

@@ -11,6 +11,7 @@ import { isNodeRemoved, isOutside } from '../../shared/membership';
 import { offersMemberChanges } from '../../shared/offers';
 import { titleOf } from '../../shared/person';
 import { allowChatSwitch, replace, route } from '../../shared/route';
+import { isSingleChat } from '../../shared/single-chat';
 import { t } from '../../shared/texts';
 import { useConnectionTrouble } from '../../shared/use-connection';
 import { columns } from '../../shared/viewport';
@@ -66,7 +67,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
           (restart || chat.withoutAdmin.value) &&
           !isOutside(parley) &&
           !isRequest(parley, chat.id) && <RestartStrip chat={chat} />}
-        <NotificationOffer chat={chat.conversation.value} />
+        {!isSingleChat && <NotificationOffer chat={chat.conversation.value} />}
         <Log chat={chat} scroller={scroller} isCovered={isUnderDetails || isSearching} />
         <div class="chat-foot">
           <RefusedChange chat={chat} />
@@ -116,13 +117,15 @@ function SearchLayer({ chat }: { chat: Chat }): JSX.Element {
   );
 }
 
-/** The offline banner in a chat. On wide screens, the chat list shows it instead. */
-function OfflineStrip(): JSX.Element | null {
+/** The offline banner in a chat. On wide screens, the chat list shows it instead. Without a list, it shows every problem. */
+export function OfflineStrip(): JSX.Element | null {
   const trouble = useConnectionTrouble();
   const parley = useParley();
   if (isNodeRemoved(parley)) return <Strip urgent>{t('problem.node_removed')}</Strip>;
   if (isLoginRequired(parley)) return <LoginStrip />;
   const isOffline = trouble === 'offline';
-  const problem = parley.problems.value.find(({ code }) => code === 'op_failed' || (isOffline && code === 'clock'));
+  const problem = parley.problems.value.find(
+    ({ code }) => isSingleChat || code === 'op_failed' || (isOffline && code === 'clock'),
+  );
   return problem ? <Strip urgent>{describeProblem(problem)}</Strip> : <SendingStrip isOffline={isOffline} />;
 }

@@ -75,6 +75,14 @@ export function entriesOf(
 /** Whether somebody wrote this message, in contrast to an event. */
 export const isWritten = ({ content }: Message): boolean => isBubble(content) || content.type === 'closed';
 
+const SET_UP: readonly Content['type'][] = ['member', 'title', 'picture', 'history', 'description'];
+
+/** Leaves out the lines about a group's set-up that precede its first message. */
+export function withoutSetUp(messages: readonly Message[]): readonly Message[] {
+  const first = messages.findIndex(({ content }) => !SET_UP.includes(content.type));
+  return first < 0 ? [] : messages.slice(first);
+}
+
 const isBubble = ({ type }: Content): boolean => type === 'text' || type === 'deleted';
 
 /** Whether a placeholder follows one of the same former member. A purged flood then takes a single row. */

@@ -9,6 +9,7 @@ import { useParley } from '../../shared/context';
 import { focusComposer } from '../../shared/focus';
 import { describeOutside, titleOf } from '../../shared/person';
 import { back, go, route } from '../../shared/route';
+import { isSingleChat } from '../../shared/single-chat';
 import { t } from '../../shared/texts';
 import { exactDuration } from '../../shared/units';
 import { useConnectionTrouble } from '../../shared/use-connection';
@@ -49,16 +50,16 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
         { icon: 'info', label: t('details.title'), select: showDetails },
         isCrowded && { icon: 'search', label: t('search.inChat'), select: toggleSearch },
         isListed && muteAction(parley, conversation, anchor),
-        isListed && pinAction(parley, conversation),
-        isListed && archiveAction(parley, conversation),
+        isListed && !isSingleChat && pinAction(parley, conversation),
+        isListed && !isSingleChat && archiveAction(parley, conversation),
         conversation.peer !== undefined && !conversation.peer.isMe && blockAction(parley, conversation.peer),
-        deleteAction(parley, conversation),
+        !isSingleChat && deleteAction(parley, conversation),
       ],
     });
   };
   return (
     <header class={isCrowded ? 'bar chat-header crowded' : 'bar chat-header'}>
-      {columns.value === 1 && <BackButton />}
+      {columns.value === 1 && !isSingleChat && <BackButton />}
       <div class="chat-identity">
         <ChatFlag chat={conversation} size={38} />
         <div>

@@ -8,6 +8,7 @@ import { IconButton } from '../../components/button';
 import { Icon } from '../../components/icon';
 import { useParley } from '../../shared/context';
 import { chosenHit, focusComposer, markUnselected, messageToFocus } from '../../shared/focus';
+import { isSingleChat } from '../../shared/single-chat';
 import { t } from '../../shared/texts';
 import { day } from '../../shared/time';
 import { hasMouse } from '../../shared/viewport';
@@ -15,7 +16,7 @@ import { forgetReachedReply, QuoteProgress, repliesLeft, returnToReply } from '.
 import { TypingLine } from '../../widgets/messages/typing';
 import { MentionJump } from '../../widgets/text/mention-jump';
 import { EmptyGroup } from './empty-group';
-import { type Entry, entriesOf, isWritten } from './entries';
+import { entriesOf, type Entry, isWritten, withoutSetUp } from './entries';
 import { FloatingDate, useFloatingDate } from './floating-date';
 import {
   Beginning,
@@ -55,9 +56,11 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
   const isAway = useSignal(false);
   const floating = useFloatingDate();
   const hit = chosenHit.value;
-  const messages = chat.messages.value;
+  const loaded = chat.messages.value;
   const hasEarlier = chat.earlier.value !== 'end';
-  const isOpening = chat.earlier.value === 'loading' && !messages.some(isWritten);
+  const isOpening = chat.earlier.value === 'loading' && !loaded.some(isWritten);
+  const hidesSetUp = isSingleChat && (!hasEarlier || isOpening);
+  const messages = useMemo(() => (hidesSetUp ? withoutSetUp(loaded) : loaded), [loaded, hidesSetUp]);
   const hasLater = chat.later.value;
   const { kind, unread: allUnread, unreadCapped } = useMemo(() => chat.conversation.peek(), [chat.firstUnread]);
   // The unread divider does not count late messages, which are above it and have their own banner.

@@ -4,6 +4,7 @@
  */
 import { signal } from '@preact/signals';
 import type { ChatId } from '../../../model';
+import { isSingleChat } from '../../shared/single-chat';
 
 /** An empty `chat` stands for the chat list. */
 export const tapped = signal<{ readonly chat: ChatId } | undefined>(undefined);
@@ -11,7 +12,7 @@ export const tapped = signal<{ readonly chat: ChatId } | undefined>(undefined);
 /** Resolves when the service worker has said whether a tap has opened this page; at once if none controls the page. */
 export function listenForTaps(): Promise<void> {
   const workers = navigator.serviceWorker as ServiceWorkerContainer | undefined;
-  if (!workers) return Promise.resolve();
+  if (!workers || isSingleChat) return Promise.resolve();
   const answered = new Promise<void>(resolve =>
     workers.addEventListener('message', ({ data, source }) => {
       if (typeof data !== 'object' || !data || !('chat' in data)) return;

@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import type { Member, Parley, Person } from '../../../model';
 import { go } from '../../shared/route';
+import { isSingleChat } from '../../shared/single-chat';
 
 /** The member of the open chat whose sheet is shown. */
 export const openedMember = signal<Member | undefined>(undefined);
@@ -10,5 +11,7 @@ export async function openPerson(parley: Parley, person: Person): Promise<void> 
   const address = person.current ?? person.address;
   const members = parley.opened.peek()!.members.peek();
   openedMember.value = members.find(one => one.person.address === address);
-  if (!openedMember.value) go({ at: 'details', chat: await parley.people.dialog(address) });
+  if (openedMember.value || (isSingleChat && parley.opened.peek()!.conversation.peek().peer?.address !== address))
+    return;
+  go({ at: 'details', chat: await parley.people.dialog(address) });
 }

@@ -10,6 +10,7 @@ import { offersLink } from '../../shared/offers';
 import { findLinkedChat, tappedChatLink } from '../../shared/open-chat';
 import { openLinkIn } from '../../shared/opened-link';
 import { go } from '../../shared/route';
+import { isSingleChat, showsChat } from '../../shared/single-chat';
 import { t } from '../../shared/texts';
 import { findLinks } from './find-links';
 import { withMarks } from './marked';
@@ -31,6 +32,7 @@ function openChatLink(parley: Parley, href: string): boolean {
 /** Renders an invite link or a link to a chat so that it opens in this client, which has the user's account. */
 function InAppLink({ href, children }: { href: string; children: ComponentChildren }): JSX.Element {
   const parley = useParley();
+  if (isSingleChat && !showsChat(chatLinkIn(parseUrl(href)?.hash ?? '')?.target ?? '')) return <>{children}</>;
   const open = (event: MouseEvent): void => {
     if (event.ctrlKey || event.metaKey) return;
     if (openChatLink(parley, href) || openLinkIn(parley, href)) event.preventDefault();

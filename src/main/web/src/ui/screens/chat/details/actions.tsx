@@ -10,6 +10,7 @@ import { useParley } from '../../../shared/context';
 import { isAloneInClub } from '../../../shared/membership';
 import { offersMemberChanges } from '../../../shared/offers';
 import { titleOf } from '../../../shared/person';
+import { isSingleChat } from '../../../shared/single-chat';
 import { t } from '../../../shared/texts';
 import { AddBotRow } from '../../../widgets/invitations/add-bot';
 import { blockAction } from '../../../widgets/people/block-action';
@@ -53,7 +54,7 @@ export function Tiles({ chat }: { chat: Chat }): JSX.Element {
         onClick={tile => muteAction(parley, conversation, tile).select()}
       />
       <Tile icon="search" label={t('search')} onClick={() => searchIn(chat.id)} />
-      <Tile icon="dots" label={t('details.more')} onClick={more} />
+      {!isSingleChat && <Tile icon="dots" label={t('details.more')} onClick={more} />}
     </div>
   );
 }

@@ -12,6 +12,7 @@ import { useParley } from '../../../shared/context';
 import { offersBlocking, offersMemberChanges } from '../../../shared/offers';
 import { nameOf } from '../../../shared/person';
 import { go } from '../../../shared/route';
+import { isSingleChat } from '../../../shared/single-chat';
 import { t } from '../../../shared/texts';
 import { date } from '../../../shared/time';
 import { ConfirmBlock } from '../../../widgets/people/confirm-block';
@@ -59,9 +60,9 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
         {current && isAdmin && <Badge look="tag">{t('member.admin')}</Badge>}
       </div>
       <ErrorMessage of={problem} />
-      {isOther && (
+      {isOther && (!isSingleChat || offersBlocking(person)) && (
         <Card>
-          <Row icon="chat" label={t('member.message')} onClick={() => void run(message)} />
+          {!isSingleChat && <Row icon="chat" label={t('member.message')} onClick={() => void run(message)} />}
           {changesMembers && current?.can.changeRole && (
             <Row
               icon="person"
@@ -104,6 +105,8 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
 }
 
 function origin({ person, addedBy, since }: Member, me: Address | undefined, isListed = false): string {
+  // A hosting application's create has no date.
+  if (since === 0) return '';
   const values = { name: nameOf(addedBy), date: date(since) };
   if (addedBy.address === person.address) return t(isListed ? 'member.joined' : 'member.created', values);
   return t(addedBy.address === me ? 'member.addedByYou' : 'member.addedBy', values);

@@ -12,6 +12,7 @@ import { useParley } from '../../../shared/context';
 import { offers } from '../../../shared/offers';
 import { nameOf } from '../../../shared/person';
 import { go } from '../../../shared/route';
+import { isSingleChat } from '../../../shared/single-chat';
 import { t } from '../../../shared/texts';
 import { date } from '../../../shared/time';
 import { ChatFlag, TitleOf } from '../../../widgets/people/person';
@@ -53,7 +54,7 @@ export function AboutPerson({ chat, person }: { chat: Chat; person: Person }): J
         )}
         <TimerRow chat={chat} />
       </Card>
-      {groups.length > 0 && (
+      {groups.length > 0 && !isSingleChat && (
         <Card>
           <div class="row details-heading">
             <h2>{t('details.commonGroups', { count: groups.length })}</h2>

@@ -7,6 +7,7 @@ import { openMenu } from '../../../components/menu';
 import { Modal } from '../../../components/modal';
 import { useParley } from '../../../shared/context';
 import { plainText } from '../../../shared/plain-text';
+import { isSingleChat } from '../../../shared/single-chat';
 import { t } from '../../../shared/texts';
 import { clock, day } from '../../../shared/time';
 import { columns } from '../../../shared/viewport';
@@ -169,7 +170,7 @@ function Tools({ chat, photo: { message, index }, stage, onClose }: ToolsProps):
       {canReact(context, message) && (
         <IconButton icon="smile" label={t('reaction.add')} aria-haspopup="dialog" onClick={react} />
       )}
-      {chat.can(message).forward && (
+      {chat.can(message).forward && !isSingleChat && (
         <IconButton icon="forward" label={t('message.forward')} onClick={() => forward(chat, message, only)} />
       )}
       <IconButton

@@ -10,6 +10,7 @@ import { present } from '../../../components/modal';
 import { describeDelivery } from '../../../shared/descriptions';
 import { focusComposer } from '../../../shared/focus';
 import { textToCopy } from '../../../shared/plain-text';
+import { isSingleChat } from '../../../shared/single-chat';
 import { t } from '../../../shared/texts';
 import { discard } from '../../../widgets/files/cancel-upload';
 import { fileActions } from '../../../widgets/files/file-actions';
@@ -80,7 +81,8 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
         label: t('invite.copyShort'),
         select: () => void copyText(linkToMessage(chat.id, recordId), t('invite.copied')),
       },
-    can.forward && { icon: 'forward', label: t('message.forward'), select: () => forward(chat, message) },
+    can.forward &&
+      !isSingleChat && { icon: 'forward', label: t('message.forward'), select: () => forward(chat, message) },
     ...UI_FEATURES.map(feature => feature.messageAction?.(context, message)),
     ...fileActions(chat, message),
     !!message.reactions?.length && {

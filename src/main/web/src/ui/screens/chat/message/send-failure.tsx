@@ -4,6 +4,7 @@ import { Button } from '../../../components/button';
 import { Icon } from '../../../components/icon';
 import { describeProblem } from '../../../shared/descriptions';
 import { focusLog } from '../../../shared/focus';
+import { isSingleChat } from '../../../shared/single-chat';
 import { t } from '../../../shared/texts';
 import { FreeSpaceLink } from '../../../widgets/club/free-space';
 import { discard } from '../../../widgets/files/cancel-upload';
@@ -26,7 +27,7 @@ export function SendFailure({ chat, message, problem }: Props): JSX.Element {
       <p class="alarm" role="alert">
         <Icon name="alert" inline /> {t(change ? `notSent.${change}` : 'delivery.failed')} {describeProblem(problem)}
       </p>
-      {problem.code === 'quota_exceeded' && <FreeSpaceLink />}{' '}
+      {problem.code === 'quota_exceeded' && !isSingleChat && <FreeSpaceLink />}{' '}
       {problem.code !== 'file_lost' && (
         <Button look="link" onClick={retry}>
           {t('retry')}

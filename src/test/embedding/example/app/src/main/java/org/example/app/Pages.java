@@ -35,7 +35,7 @@ final class Pages {
         """
         <header>
           <h1>%s</h1>
-          <nav><a href="#chat">Chat <output id="unread" aria-label="Unread messages"></output></a></nav>
+          <nav><a target="chat" href="/chat/">All chats <output id="unread" aria-label="Unread messages"></output></a></nav>
           <form method="post" action="/logout">%s <button>Log out</button></form>
         </header>
         <main>
@@ -56,7 +56,7 @@ final class Pages {
                 School.taughtBy(user).stream().map(Pages::noticeForm).collect(joining())));
   }
 
-  /// Returns links that open in the chat's frame, which follows them without a reload.
+  /// Returns links that open in the chat's frame.
   private static String links(List<Link> links) {
     return links.stream()
         .map(

@@ -54,12 +54,14 @@ public final class Portal {
     for (School.User user : School.USERS) {
       host.put(user.id(), user.name()).await();
     }
-    ClassGroups groups = ClassGroups.sync(host, data.resolve("groups.json"));
+    for (School.SchoolClass course : School.CLASSES) {
+      host.group(course.id(), course.title(), course.members()).await();
+    }
 
     HttpServer server =
         vertx
             .createHttpServer()
-            .requestHandler(new Routes(host, groups, new Logins()).router(vertx))
+            .requestHandler(new Routes(host, new Logins()).router(vertx))
             .listen(port, "127.0.0.1")
             .await();
 

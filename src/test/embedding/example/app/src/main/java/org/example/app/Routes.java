@@ -21,7 +21,7 @@ import org.example.app.School.SchoolClass;
 import org.example.app.School.User;
 
 /// The portal's HTTP routes. They run on an event loop, so nothing here blocks.
-record Routes(ChatHost host, ClassGroups groups, Logins logins) {
+record Routes(ChatHost host, Logins logins) {
 
   private static final URI CHAT = URI.create("/chat/");
 
@@ -42,7 +42,9 @@ record Routes(ChatHost host, ClassGroups groups, Logins logins) {
     // The chat comes after the sessions, and before the BodyHandler: it reads its own requests.
     router
         .route("/chat/*")
-        .subRouter(host.router(context -> Future.succeededFuture(userId(context)), "/login"));
+        .subRouter(
+            host.router(
+                context -> Future.succeededFuture(userId(context)), "/login", "/static/chat.css"));
 
     router.post().handler(BodyHandler.create(false).setBodyLimit(16_384));
     router.post().handler(Routes::rejectCrossOrigin);
@@ -97,12 +99,12 @@ record Routes(ChatHost host, ClassGroups groups, Logins logins) {
   private void sendHome(RoutingContext context, User user) {
     List<Link> classes =
         School.classesOf(user).stream()
-            .map(course -> new Link(course.title(), groups.of(course).link(CHAT)))
+            .map(course -> new Link(course.title(), host.view(CHAT, host.group(course.id()))))
             .toList();
     List<Link> teachers =
         School.teachers().stream()
             .filter(teacher -> !teacher.equals(user))
-            .map(teacher -> new Link(teacher.name(), dialogWith(teacher).link(CHAT)))
+            .map(teacher -> new Link(teacher.name(), host.view(CHAT, dialogWith(teacher))))
             .toList();
     sendHtml(context, Pages.home(user, classes, teachers));
   }
@@ -116,7 +118,7 @@ record Routes(ChatHost host, ClassGroups groups, Logins logins) {
     host.unread(user.id()).onSuccess(context::json).onFailure(context::fail);
   }
 
-  /// Posts a teacher's notice to her class, from the application's own account.
+  /// Posts a notice to a class, as its teacher.
   private void postNotice(RoutingContext context, User user) {
     String text = field(context, "text").strip();
     Optional<SchoolClass> course =
@@ -128,8 +130,8 @@ record Routes(ChatHost host, ClassGroups groups, Logins logins) {
     } else if (text.isEmpty() || text.length() > Pages.NOTICE_LENGTH) {
       context.response().setStatusCode(400).end("The notice is empty or too long.");
     } else {
-      host.chat()
-          .send(groups.of(course.get()), "Notice from " + user.name() + ": " + text)
+      host.chatAs(user.id())
+          .compose(chat -> chat.send(host.group(course.get().id()), text).eventually(chat::close))
           .onSuccess(sent -> context.redirect("/"))
           .onFailure(context::fail);
     }

@@ -2,8 +2,11 @@ package org.example.app;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.parley.protocol.Role;
 import java.security.MessageDigest;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The application's own tables. A real one has a database, and stores only password hashes.
@@ -12,7 +15,15 @@ final class School {
   /// The id is permanent and never reused, because the user's chat account derives from it.
   record User(String id, String login, String name, String password) {}
 
-  record SchoolClass(String id, String title, User teacher, List<User> pupils) {}
+  record SchoolClass(String id, String title, User teacher, List<User> pupils) {
+
+    /// Returns the roles by user id. The teacher is the group's admin, and so its moderator.
+    Map<String, Role> members() {
+      Map<String, Role> members = new HashMap<>(Map.of(teacher.id(), Role.ADMIN));
+      pupils.forEach(pupil -> members.put(pupil.id(), Role.MEMBER));
+      return members;
+    }
+  }
 
   static final String NAME = "Hill School";
 
