@@ -50,7 +50,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
               "--rate",
               "N,...",
               String.class,
-              "Requests per second; 0: as many as possible. Several rates are measured in turn, until one fails.")
+              "Requests per second; 0: as many as possible. Several rates are measured in turn, until a request is refused or unanswered.")
           .byDefault("0");
   private final Argument<Integer> users =
       option("--users", "N", int.class, "Number of users.").byDefault("1000");
@@ -72,7 +72,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
           "--prefill",
           "N",
           int.class,
-          "Messages to send first. Default: 50 per chat for reads with --spawn, otherwise 0.");
+          "Messages to send first. Default: 50 per chat for reads, otherwise 0.");
   private final Argument<Long> seed =
       option(
               "--seed",
@@ -195,7 +195,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
 
   /// The default of --prefill: a new node has no messages, so reads would get empty pages.
   private int messagesToRead() {
-    return spawn.get() && (mode.get() == Mode.READS || mode.get() == Mode.MIXED)
+    return mode.get() == Mode.READS || mode.get() == Mode.MIXED
         ? LoadPlan.PAGE * Math.min(chats.get(), 20_000)
         : 0;
   }

@@ -101,14 +101,14 @@ class BenchHttpCommandTest {
 
   @Test
   void reads_find_the_prefilled_messages() {
-    JsonObject report = measured("--mode", "reads", "--prefill", "1000", "--rate", "100");
+    JsonObject report = measured("--mode", "reads", "--rate", "100");
     assertThat(answers(report, "200")).isPositive();
     assertThat(report.getLong("mean_body_bytes")).isGreaterThan(50 * 256);
   }
 
   @Test
   void mixed_load_reads_and_writes() {
-    JsonObject report = measured("--mode", "mixed", "--rate", "200");
+    JsonObject report = measured("--mode", "mixed", "--prefill", "0", "--rate", "200");
     assertThat(report.getJsonObject("statuses").fieldNames()).containsExactly("200", "202");
   }
 
