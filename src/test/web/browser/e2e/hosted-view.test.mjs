@@ -49,8 +49,8 @@ test('two views on one page keep their chats across a reload, and leave the hist
 
   await sees(first, 'It is');
   await sees(second, 'That has helped');
-  expect(await page.evaluate(() => history.length)).toBe(entries);
-  expect(await page.evaluate(() => Object.values(sessionStorage).join())).not.toContain('#');
+  const after = await page.evaluate(() => [history.length, Object.values(sessionStorage).join().includes('#')]);
+  expect(after).toEqual([entries, false]);
 });
 
 test('a view has no way to other chats, and shows only the changes after the first message', async ({ browser }) => {
@@ -162,7 +162,7 @@ test('after a restore, a call before the browser’s re-upload yields one group'
     rmSync(data, { recursive: true });
     cpSync(`${data}-backup`, data, { recursive: true });
   });
-  expect(await school.group('Class 5b', BOTH)).toBe(group);
+  await expect(school.group('Class 5b', BOTH)).resolves.toBe(group);
   await school.logIn(anna, 'Anna');
   await anna.goto(await school.view(group));
   await expect.poll(() => school.unread('Cleo')).toBe(1);
@@ -171,6 +171,6 @@ test('after a restore, a call before the browser’s re-upload yields one group'
   await write(anna, 'After the restore');
 
   await expect.poll(() => school.unread('Cleo')).toBe(2);
-  expect(await school.unread('Ben')).toBe(0);
+  await expect(school.unread('Ben')).resolves.toBe(0);
   await expect(anna.locator('.second-line')).toContainText('3 members');
 });

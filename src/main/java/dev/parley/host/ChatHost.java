@@ -93,7 +93,8 @@ public final class ChatHost {
     HostedAccount own = keys.application();
     ParleyClientImpl client = connect(own);
     this.procedures = client.procedures();
-    ChatStorageImpl storage = storageOf(own);
+    ChatStorageImpl storage = ChatStorageImpl.inMemory();
+    OwnKeys.supply(storage.keys(), own.secret().toArray());
     this.application = ChatClientImpl.of(client, storage);
     this.verifiedOps = storage.groups();
     this.roster = new Roster(vertx, Addresses.of(node.peerId()), client);
@@ -115,12 +116,6 @@ public final class ChatHost {
     URI url = URI.create(UrlFile.localUrl(options.http().host(), node.httpPort()));
     return ParleyClientImpl.create(
         vertx, ClientOptions.of(url, account.key()).withClock(options.clock()).withRetry(RETRY));
-  }
-
-  private static ChatStorageImpl storageOf(HostedAccount account) {
-    ChatStorageImpl storage = ChatStorageImpl.inMemory();
-    OwnKeys.supply(storage.keys(), account.secret().toArray());
-    return storage;
   }
 
   /// Connects to a node of this process. At the first start, the application's own account becomes
@@ -334,7 +329,8 @@ public final class ChatHost {
   public Future<ChatClient> chatAs(String id) {
     return procedures.call(() -> {
       HostedAccount user = accounts.require(id);
-      ChatStorageImpl storage = storageOf(user);
+      ChatStorageImpl storage = ChatStorageImpl.inMemory();
+      OwnKeys.recover(storage.keys(), user.secret().toArray());
       // Verifying the whole roster again would take most of a short-lived client's time.
       await(application.encrypted().keyChanges());
       verifiedOps.copyRosterTo(storage.groups());

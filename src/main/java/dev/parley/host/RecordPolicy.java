@@ -12,9 +12,11 @@ import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Decides which records a user may submit in her session: her own, and those of signers that have
@@ -63,17 +65,25 @@ final class RecordPolicy {
   private Future<Set<Hash>> managedChats(Address user, List<? extends SignedRecord> records) {
     List<MemberOp> ops =
         records.stream().filter(MemberOp.class::isInstance).map(MemberOp.class::cast).toList();
-    // After a restore, the group's create may come in the same batch.
-    Predicate<Hash> isRestored =
-        chat ->
-            ops.stream()
-                .anyMatch(op ->
-                    op.chat().equals(chat)
-                        && op.type() == OpType.CREATE
-                        && op.author().equals(application));
+    // A new or restored group has its create in the same batch.
+    Map<Hash, Address> creators =
+        ops.stream()
+            .filter(op -> op.type() == OpType.CREATE)
+            .collect(Collectors.toMap(MemberOp::chat, MemberOp::author, (one, _) -> one));
     return select(
         ops.stream().filter(op -> isOwn(user, op)).map(MemberOp::chat),
-        chat -> isRestored.test(chat) ? Future.succeededFuture(true) : isManaged(chat));
+        chat ->
+            creators.containsKey(chat) && !chat.equals(network)
+                ? Future.succeededFuture(creators.get(chat).equals(application))
+                : mayBeManaged(chat));
+  }
+
+  /// Includes a group that the node lacks, since another request may restore it before this one
+  /// reaches the writer.
+  private Future<Boolean> mayBeManaged(Hash chat) {
+    return roster
+        .hasGroup(chat)
+        .compose(exists -> exists ? isManaged(chat) : Future.succeededFuture(true));
   }
 
   /// Whether a key is that of the application, the root key, a node, or a link for nodes.

@@ -74,6 +74,10 @@ final class Roster {
         .map(offer -> offer.network() != null && offer.network().invitation().forNodes());
   }
 
+  Future<Boolean> hasGroup(Hash chat) {
+    return ask(new Query.KindOf(chat)).map(reply -> reply.kind() != null);
+  }
+
   /// Whether a member of a group has created it. The list of its ops begins with the create.
   Future<Boolean> hasCreated(Address member, Hash group) {
     return ask(new Query.GroupOps(member, group, 1, null))

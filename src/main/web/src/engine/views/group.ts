@@ -331,7 +331,7 @@ export class GroupView {
   private show(event: OpEvent, state: GroupState): Message[] {
     const { op, shown, wasMember } = event;
     if (isLimited(op.role) || op.op === 'purge' || isUndated(op)) return [];
-    if (op.op === 'set_title' && isUndated(state.create) && op.prev?.join() === state.create.op_id)
+    if (op.op === 'set_title' && !op.terms && isUndated(state.create) && op.prev?.join() === state.create.op_id)
       return this.keepsTitle(op) ? [] : [this.line(op.op_id, op.author, shown, { type: 'member', change: 'created' })];
     if (isByNode(op, state) && this.isHousekeeping(event, state)) return [];
     if (isByNode(op, state) && op.op === 'remove')

@@ -13,6 +13,8 @@ import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.content.IdentityBlob;
+import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.groups.Change;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ReaderClient;
@@ -128,6 +130,18 @@ class ChatAsTest {
         .returns(RefusedException.Reason.NOT_FOUND, RefusedException::reason);
     assertThat((RefusedException) failure(host.chatAs("ben")))
         .returns(RefusedException.Reason.NOT_ALLOWED, RefusedException::reason);
+  }
+
+  @Test
+  void an_identity_without_a_key_is_repaired_only_by_a_put() {
+    await(
+        test.client("anna")
+            .putIdentity(IdentityBlob.EMPTY.withName("Anna").encode(), System.currentTimeMillis()));
+
+    assertThat(failure(host.chatAs("anna"))).isInstanceOf(MissingKeysException.class);
+
+    test.put("anna");
+    assertThat(export(await(host.chatAs("anna")))).isEmpty();
   }
 
   @Test

@@ -142,6 +142,9 @@ class GuardedReuploadTest {
   @Test
   void a_user_cannot_upload_his_own_renewal_or_change_of_the_applications_members() {
     assertThat(reupload("mallory", "messages", renewal)).containsExactly("user_mismatch");
+    assertThat(reupload("mallory", "ops", List.of(changedByModerator.getLast())))
+        .as("before another request restores the group")
+        .containsExactly("user_mismatch");
     assertThat(reupload("mallory", "ops", changedByModerator))
         .endsWith("accepted", "user_mismatch");
   }

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { uint } from 'engine/base/bytes';
 import { DAY, MINUTE } from 'engine/base/time';
-import { hlcAt, opContent, type OpFields, opId } from 'engine/protocol/records';
+import { groupId, hlcAt, opContent, type OpFields, opId } from 'engine/protocol/records';
 import { keySigner, newPrivateKey } from 'engine/protocol/signing';
 import { writeTerms } from 'engine/protocol/terms';
 import { Api } from 'engine/sync/node/api';
@@ -13,6 +13,7 @@ import { env, random } from '../../../support/environment';
 import { Node, privateNetwork } from '../../../support/nodes.mjs';
 import { addressOf, closeAll, environmentOf, openGroup, restored, rowOf, say } from '../../../support/people';
 import { apiOf, changeKey, joinQuietly, newAdmin, newcomer } from '../../../support/private-network';
+import { reupload, signedOp } from '../../../support/raw-records';
 import { eventually, idle, until } from '../../../support/wait.mjs';
 
 const [server] = await privateNetwork(new Node('first', { PARLEY_FIRST_GROUP: 'General' }));
@@ -173,6 +174,25 @@ test('the node of a listed group cannot change its title, timer or history', asy
 
   const { title, timer, history } = chat.conversation.value;
   assert.deepEqual([title, timer, history], ['Juniors', 3600, true]);
+});
+
+test('a creator cannot pass a change of settings off as the first title of an undated create', async () => {
+  const [creator, nonce] = [addressOf(ada), '11'.repeat(16)];
+  const id = groupId(creator, 'group', nonce);
+  await reupload(
+    asAda,
+    await signedOp(asAda, id, { op: 'create', target: creator, role: 'admin', kind: 'group', nonce }, 0),
+  );
+  const prev = await headsOf(id);
+  await upload(asAda, id, addressOf(ben), {}, Date.now());
+  const chat = await openGroup(ben, id);
+
+  await upload(asAda, id, creator, { op: 'set_title', title: '', prev, terms: writeTerms({ history: uint(1, 1) }) });
+
+  await until(
+    () => chat.messages.value.some(({ content }) => content.type === 'history'),
+    'the line about the history',
+  );
 });
 
 test('admins are asked about a member whom a concurrent add brings back', async () => {

@@ -57,6 +57,11 @@ public final class OwnKeys {
     new Device(store).update(state -> state.withFirstSecret(UserSecret.of(words), true));
   }
 
+  /// Like [#recover(DeviceStore, Mnemonic)], with the secret itself.
+  public static void recover(DeviceStore store, byte[] secret) {
+    new Device(store).update(state -> state.withFirstSecret(UserSecret.of(secret), true));
+  }
+
   /// Gives a device the secret that an application keeps for the user.
   ///
   /// @throws UnusableKeyException if the device has another one, which the application could not
