@@ -84,13 +84,26 @@ test('a view has no way to other chats, and shows only the changes after the fir
   await expect(menu).not.toContainText(/message/i);
 });
 
+test('a view marks the messages as read that arrive while it is open', async ({ browser }) => {
+  await portal.put('Dan', 'Dan');
+  const group = await portal.group('Keyboard', { Dan: 'member' });
+  await portal.post(group, 'First');
+  const [frame] = await framesOf(await portal.open(browser, 'Dan'), await portal.view(group));
+  await sees(frame, 'First');
+
+  await portal.post(group, 'Second');
+
+  await sees(frame, 'Second');
+  await expect.poll(() => portal.unread('Dan')).toBe(0);
+});
+
 test('a view waits for its group, and follows a new URL', async ({ browser }) => {
   const group = await portal.group('Later', { Ben: 'member' });
   await portal.write('Ben', group, 'From before');
   const page = await portal.open(browser, 'Cleo');
   const [frame] = await framesOf(page, await portal.view(group));
   const navigate = url => page.locator('iframe').evaluate((element, src) => void (element.src = src), url);
-  await frame.getByText('a chat that you’re not in').waitFor();
+  await frame.getByText('not a member of this chat').waitFor();
 
   await portal.group('Later', { Ben: 'member', Cleo: 'member' });
   await sees(frame, 'From before');

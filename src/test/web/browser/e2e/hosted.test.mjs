@@ -131,7 +131,7 @@ test('the link to a message opens it for another member', async () => {
 test('a link to a group of others says so', async () => {
   await ben.goto(await portal.link(await portal.group('Staff', { anna: 'member' })));
 
-  await ben.getByText('This link is for a chat that you’re not in.').first().waitFor();
+  await ben.getByText('You’re not a member of this chat.').first().waitFor();
 });
 
 test('another origin can neither frame the page nor fetch the keys', async ({ browser }) => {

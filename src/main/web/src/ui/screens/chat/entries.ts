@@ -30,16 +30,21 @@ export type Entry =
   | (Row & { readonly type: 'day' | 'unread' | 'event' | 'line' | 'comings' | 'members' })
   | (Row & { readonly type: 'bubble'; readonly startsRun: boolean });
 
+const SET_UP: readonly Content['type'][] = ['member', 'title', 'picture', 'history', 'description'];
+
+/** @param hidesSetUp leaves out the lines about a group's set-up that precede its first message */
 export function entriesOf(
   messages: readonly Message[],
   firstUnread: MessageId | undefined,
   isLine?: (message: Message) => boolean,
+  hidesSetUp = false,
 ): Entry[] {
   const entries: Entry[] = [];
   let stretch: Stretch | undefined;
   let lastDay = 0;
   for (const [index, message] of messages.entries()) {
     const { id, content, time } = message;
+    if (hidesSetUp && entries.length === 0 && SET_UP.includes(content.type)) continue;
     const row = { key: id, message, first: index, last: index };
     if (content.type !== 'closed') {
       // The notice of an expired period shows its own dates, and needs no date divider.
@@ -74,14 +79,6 @@ export function entriesOf(
 
 /** Whether somebody wrote this message, in contrast to an event. */
 export const isWritten = ({ content }: Message): boolean => isBubble(content) || content.type === 'closed';
-
-const SET_UP: readonly Content['type'][] = ['member', 'title', 'picture', 'history', 'description'];
-
-/** Leaves out the lines about a group's set-up that precede its first message. */
-export function withoutSetUp(messages: readonly Message[]): readonly Message[] {
-  const first = messages.findIndex(({ content }) => !SET_UP.includes(content.type));
-  return first < 0 ? [] : messages.slice(first);
-}
 
 const isBubble = ({ type }: Content): boolean => type === 'text' || type === 'deleted';
 

@@ -16,7 +16,7 @@ import { forgetReachedReply, QuoteProgress, repliesLeft, returnToReply } from '.
 import { TypingLine } from '../../widgets/messages/typing';
 import { MentionJump } from '../../widgets/text/mention-jump';
 import { EmptyGroup } from './empty-group';
-import { entriesOf, type Entry, isWritten, withoutSetUp } from './entries';
+import { entriesOf, type Entry, isWritten } from './entries';
 import { FloatingDate, useFloatingDate } from './floating-date';
 import {
   Beginning,
@@ -56,18 +56,17 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
   const isAway = useSignal(false);
   const floating = useFloatingDate();
   const hit = chosenHit.value;
-  const loaded = chat.messages.value;
+  const messages = chat.messages.value;
   const hasEarlier = chat.earlier.value !== 'end';
-  const isOpening = chat.earlier.value === 'loading' && !loaded.some(isWritten);
+  const isOpening = chat.earlier.value === 'loading' && !messages.some(isWritten);
   const hidesSetUp = isSingleChat && (!hasEarlier || isOpening);
-  const messages = useMemo(() => (hidesSetUp ? withoutSetUp(loaded) : loaded), [loaded, hidesSetUp]);
   const hasLater = chat.later.value;
   const { kind, unread: allUnread, unreadCapped } = useMemo(() => chat.conversation.peek(), [chat.firstUnread]);
   // The unread divider does not count late messages, which are above it and have their own banner.
   const unread = useMemo(() => allUnread - chat.unseen.peek().length, [chat.firstUnread]);
   const entries = useMemo(
-    () => entriesOf(messages, unread > 0 ? chat.firstUnread : undefined, isFeatureLine),
-    [messages],
+    () => entriesOf(messages, unread > 0 ? chat.firstUnread : undefined, isFeatureLine, hidesSetUp),
+    [messages, hidesSetUp],
   );
   const { context, handlers } = useMessageInput(parley, chat, scroller, swipeHint);
 

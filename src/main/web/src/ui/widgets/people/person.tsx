@@ -5,6 +5,7 @@ import { colourClass, FlagOf, NoteFlag } from '../../components/flag';
 import { Icon } from '../../components/icon';
 import { Strip } from '../../components/strip';
 import { plainName, titleOf } from '../../shared/person';
+import { isHosted } from '../../shared/single-chat';
 import { t } from '../../shared/texts';
 
 const MARK_TONES = { taken: 'alarm', shared: 'warn', former: 'quiet' };
@@ -39,9 +40,9 @@ export function Name({ person, marks }: { person: Person; marks?: boolean }): JS
   );
 }
 
-/** Marks an admin of the private network. */
+/** Marks an admin of the private network. On a hosted page that is only the application, which is marked as a bot. */
 export function AdminBadge({ person }: { person: Person }): JSX.Element | null {
-  return person.admin ? <Badge look="tag">{t('member.admin')}</Badge> : null;
+  return person.admin && !isHosted ? <Badge look="tag">{t('member.admin')}</Badge> : null;
 }
 
 /** Explains the warning beside a name. */
