@@ -23,7 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Signs the first ops of a network: its roster with this node, and a group for everyone.
+/// Signs the first ops of a network: its roster with this node and its settings, and a group for
+/// everyone.
 public final class NetworkBootstrap {
 
   /// A fixed nonce. Each key creates only one chat with it, so the chat id is still unique.
@@ -48,19 +49,19 @@ public final class NetworkBootstrap {
             nowMs,
             signed -> MemberOp.create(ChatKind.NETWORK, NONCE, options.networkName(), signed));
     MemberOp add = after(create, author, Change.add(key.address(), Role.NODE));
-    List<MemberOp> ops = new ArrayList<>(List.of(create, add));
+    // The protocol's default is a year, but nothing should expire unless an admin has chosen that.
+    Terms settings = Terms.NONE.with(Term.MESSAGE_DAYS, 0).with(Term.FILE_DAYS, 0);
+    List<MemberOp> group = List.of();
     if (!options.firstGroup().isEmpty()) {
       ListedGroupOps.Draft draft =
           new ListedGroupOps.Draft(
               ChatKind.GROUP, NONCE, options.firstGroup(), Terms.NONE.with(Term.HISTORY, 1));
-      List<MemberOp> group = new ListedGroupOps(node).create(key, draft, null, nowMs);
-      ops.add(
-          after(
-              add,
-              author,
-              Change.configure(Terms.NONE.with(Term.EVERYONE, group.getFirst().chat()))));
-      ops.addAll(group);
+      group = new ListedGroupOps(node).create(key, draft, null, nowMs);
+      settings = settings.with(Term.EVERYONE, group.getFirst().chat());
     }
+    List<MemberOp> ops =
+        new ArrayList<>(List.of(create, add, after(add, author, Change.configure(settings))));
+    ops.addAll(group);
     return new NetworkFile(
         new NodeMembership(Access.PRIVATE, create.chat(), List.of()),
         IntStream.range(0, ops.size()).mapToObj(i -> ops.get(i).withHlc(Hlc.of(nowMs, i))).toList(),

@@ -19,6 +19,7 @@ import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.records.NetworkSettings;
 import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.Term;
 import dev.parley.protocol.records.Terms;
@@ -115,6 +116,14 @@ class NetworkBootstrapTest {
     restart();
 
     assertCanBeFinished();
+  }
+
+  @Test
+  void nothing_expires_in_a_new_network() {
+    NetworkSettings settings = await(reader().roster()).settings();
+
+    assertThat(settings.messageDays()).isZero();
+    assertThat(settings.fileDays()).isZero();
   }
 
   @Test

@@ -107,6 +107,17 @@ class QuotaAttackTest {
   }
 
   @Test
+  void an_admin_has_no_quota_until_she_is_demoted() {
+    roster.accepted(roster.add(root, ben, Role.ADMIN, NONE));
+    fillQuota(ben);
+    assertThat(store.local(text(ben, 60_000)).status()).isEqualTo(Status.STORED);
+
+    roster.accepted(roster.add(root, ben, Role.MEMBER, NONE));
+
+    assertThat(store.local(text(ben, 60_000)).refusal()).isEqualTo(Refusal.QUOTA_EXCEEDED);
+  }
+
+  @Test
   void short_texts_go_on_at_a_low_rate() {
     flood(_ -> text(mallory, 1_000));
     store.nowMs += 3_600_000;

@@ -180,8 +180,11 @@ public final class ClientQuotas {
     long quota = network.id() == null ? 0 : network.settings().quota();
     Address payer = quota > 0 ? payer(record) : null;
     int bytes = AuthorBytes.sizeOf(record);
+    // An admin could raise the quota anyway.
     boolean isOverQuota =
-        payer != null && bytesOf(payer) + bytes + Pieces.charged(fileBytes) > quota;
+        payer != null
+            && bytesOf(payer) + bytes + Pieces.charged(fileBytes) > quota
+            && !isAdmin(payer);
     return new Usage(bytes, fileBytes > 0 || isLargeMessage, payer, isOverQuota);
   }
 
@@ -190,8 +193,8 @@ public final class ClientQuotas {
       MemberOp op, @Nullable Address sender, Usage usage, Charge charge, Hash rosterId)
       throws RocksDBException {
     // Roster ops are exempt: only admins, links and leaving users sign them, and a lock-out must
-    // always work.
-    if (op.chat().equals(rosterId) || takesNoSpace(op)) {
+    // always work. So an admin can store any number of ops anyway.
+    if (op.chat().equals(rosterId) || isAdmin(allowanceOf(op, sender).user()) || takesNoSpace(op)) {
       return accepted();
     }
     if (!charge.tryTake(opAllowances, allowanceOf(op, sender), usage.bytes())) {
@@ -235,7 +238,7 @@ public final class ClientQuotas {
     Address founder = op.type() == OpType.CREATE ? op.terms().address(Term.INVITER) : null;
     boolean isAllowed =
         founder == null
-            || rosterRows.statusOf(founder) == RosterStatus.ADMIN
+            || isAdmin(founder)
             || charge.tryTake(listedGroups, founder, DAY_SECONDS / MAX_LISTED_GROUPS_PER_DAY);
     return rejectIf(!isAllowed, Refusal.TOO_MANY_GROUPS);
   }
@@ -247,6 +250,10 @@ public final class ClientQuotas {
       int bytes = (int) Math.min(MAX_OP_BYTES_PER_DAY, scannedRows * BYTES_PER_ROW);
       opAllowances.takeInAdvance(allowanceOf(op, sender), bytes, clock.nowMs());
     }
+  }
+
+  private boolean isAdmin(Address user) {
+    return rosterRows.statusOf(user) == RosterStatus.ADMIN;
   }
 
   private OpAllowance allowanceOf(MemberOp op, @Nullable Address sender) {
