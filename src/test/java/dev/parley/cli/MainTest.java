@@ -88,6 +88,12 @@ class MainTest {
   }
 
   @Test
+  void a_word_of_other_programs_leads_to_the_right_one() {
+    assertThat(new InProcessCli().run("status").err()).contains("did you mean doctor?");
+    assertThat(new InProcessCli().run("node", "--port=80").err()).contains("did you mean --http?");
+  }
+
+  @Test
   void the_version_is_one_line() {
     Result version = new InProcessCli().run("--version");
     assertThat(version.code()).isZero();

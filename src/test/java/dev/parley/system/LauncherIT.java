@@ -122,6 +122,8 @@ class LauncherIT {
         Map.of(
             "JAVA_OPTS",
             String.format(Locale.ROOT, "-XX:ActiveProcessorCount=%d -XX:MaxRAM=%s", cores, memory),
+            "PARLEY_LOG_LEVEL",
+            "debug",
             "XDG_CACHE_HOME",
             cache.toString(),
             "PARLEY_HTTP_PORT",

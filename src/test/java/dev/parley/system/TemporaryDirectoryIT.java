@@ -68,7 +68,7 @@ class TemporaryDirectoryIT {
       throws Exception {
     Path data = directory.resolve("data");
     try (JarNode node = JarNode.start(data, temporary(mount(options)))) {
-      assertThat(node.log()).contains("signatures by libsecp256k1");
+      assertThat(node.log()).doesNotContain("signatures by BouncyCastle");
       assertThat(node.terminate()).isZero();
     }
     assertThat(mounted).isEmptyDirectory();
@@ -109,7 +109,7 @@ class TemporaryDirectoryIT {
   void a_node_starts_if_its_temporary_directory_does_not_exist() throws Exception {
     Path data = directory.resolve("data");
     try (JarNode node = JarNode.start(data, temporary(directory.resolve("missing")))) {
-      assertThat(node.log()).contains("signatures by libsecp256k1");
+      assertThat(node.log()).doesNotContain("signatures by BouncyCastle");
       assertThat(node.terminate()).isZero();
     }
     assertThat(data).isDirectoryNotContaining("glob:**parley-native*");

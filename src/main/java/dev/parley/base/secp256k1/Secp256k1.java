@@ -42,6 +42,11 @@ public interface Secp256k1 {
   /// The name of the implementation, for logs.
   String name();
 
+  /// Whether this is the native library, and not its slower substitute.
+  default boolean isNative() {
+    return this instanceof NativeSecp256k1;
+  }
+
   /// The public key in its compressed form of 33 bytes.
   default byte[] publicKey(byte[] privateKey) {
     byte[] point = publicPoint(privateKey);

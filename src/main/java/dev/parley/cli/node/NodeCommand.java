@@ -34,6 +34,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// `parley node`: runs a node until it is stopped.
 public final class NodeCommand extends Command implements Callable<Integer> {
@@ -50,7 +51,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
           Path.class,
           "The configuration file (default: PARLEY_CONFIG, or else conf/node.toml if it exists).");
   private final Argument<@Nullable String> data =
-      option("--data", "DIR", String.class, "The node's data directory.");
+      option("--data", "DIR", String.class, "The node's data directory (default: data).");
   private final Argument<@Nullable String> domain =
       option(
           "--domain",
@@ -91,13 +92,13 @@ public final class NodeCommand extends Command implements Callable<Integer> {
           "--http",
           "HOST:PORT",
           String.class,
-          "The address for clients; port 0 chooses a free port.");
+          "The address for clients (default: 127.0.0.1:3000). Port 0 chooses a free port.");
   private final Argument<List<String>> p2p =
       repeatableOption(
           "--p2p",
           "MULTIADDR",
           String.class,
-          "An address for peers; repeatable. Port 0 chooses a free port.");
+          "An address for peers (default: /ip4/127.0.0.1/tcp/4001); repeatable. Port 0 chooses a free port.");
   private final Argument<List<String>> bootstrap =
       repeatableOption(
           "--bootstrap",
@@ -127,7 +128,10 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     settings.cluster().ifPresent(_ -> Logging.silenceClusterConnections());
     Logging.watchErrors(this::endUnlessStarted);
     NativeLibraries.loadAll(settings.options().data());
-    log().info("signatures by {}", Secp256k1.load().name());
+    Secp256k1 signatures = Secp256k1.load();
+    log()
+        .atLevel(signatures.isNative() ? Level.DEBUG : Level.INFO)
+        .log("signatures by {}", signatures.name());
     Vertx vertx = vertx(settings).await(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
     BlockedThreads.report(vertx);
     vertx.exceptionHandler(this::unhandled);

@@ -2,9 +2,11 @@ package dev.parley.cli.shell;
 
 import dev.parley.base.failure.FailureText;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -14,6 +16,10 @@ public final class FailureHandler
     implements IParameterExceptionHandler, IExecutionExceptionHandler {
 
   private static final int FAILURE = 1;
+
+  /// What people type from habit, and what Parley calls it.
+  private static final Map<String, String> SYNONYMS =
+      Map.of("status", "doctor", "--port", "--http");
 
   private final Argument<Boolean> verbose;
 
@@ -34,8 +40,8 @@ public final class FailureHandler
   }
 
   private static String unmatched(UnmatchedArgumentException failure) {
-    List<String> meant = failure.getSuggestions();
     String argument = failure.getUnmatched().getFirst();
+    List<String> meant = suggestions(failure, argument);
     String unknown = describe(failure) + ": " + argument;
     boolean takesText =
         failure.getCommandLine().getCommandSpec().positionalParameters().stream()
@@ -44,6 +50,14 @@ public final class FailureHandler
       return unknown + "; put -- before a text that begins with a dash";
     }
     return unknown + (meant.isEmpty() ? "" : "; did you mean " + meant.getFirst() + "?");
+  }
+
+  private static List<String> suggestions(UnmatchedArgumentException failure, String argument) {
+    String synonym = SYNONYMS.getOrDefault(argument.split("=", 2)[0], "");
+    CommandSpec command = failure.getCommandLine().getCommandSpec();
+    return command.subcommands().containsKey(synonym) || command.optionsMap().containsKey(synonym)
+        ? List.of(synonym)
+        : failure.getSuggestions();
   }
 
   private static String describe(UnmatchedArgumentException failure) {

@@ -185,7 +185,7 @@ public final class RecoveryReadiness {
       return RecoveryCheck.ok(Topic.BACKUP, text, time);
     }
     String step =
-        "Run `parley backup`. With the setting backup.directory, the node makes them itself.";
+        "Run `parley backup --to DIR`. With the setting backup.directory, the node makes backups itself.";
     boolean isOnlyFact = time == 0 && saved.copyMs() == 0;
     return new RecoveryCheck(Topic.BACKUP, isOnlyFact ? lossRisk() : Risk.NOTE, text, step, time);
   }

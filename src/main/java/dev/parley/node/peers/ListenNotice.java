@@ -44,10 +44,12 @@ record ListenNotice(Level level, String text) {
       if (notice.level != Level.INFO) {
         return notice;
       }
-      if (access == Access.PRIVATE) {
-        return NO_PORT_NEEDED;
-      }
-      return webSocket == WebSocketAccess.WITHHELD ? WITHHELD : notice;
+      return switch (access) {
+        case PRIVATE -> NO_PORT_NEEDED;
+        // The line about its access mode says the same.
+        case LOCAL -> new ListenNotice(Level.DEBUG, notice.text);
+        case OPEN -> webSocket == WebSocketAccess.WITHHELD ? WITHHELD : notice;
+      };
     }
     String where = String.join(", ", outside);
     if (access == Access.OPEN && options.rules().allowedPeers().isEmpty()) {

@@ -104,7 +104,7 @@ public final class HttpPart implements NodePart {
   private void logCapacity() {
     Runtime runtime = Runtime.getRuntime();
     int connections = options.http().limits().connections();
-    LOG.info(
+    LOG.debug(
         "capacity: cores={} max_heap={}MiB api_verticles={} connections={} event_streams={}",
         runtime.availableProcessors(),
         runtime.maxMemory() >> 20,
@@ -224,7 +224,7 @@ public final class HttpPart implements NodePart {
     String where = HostPort.inUrl(unavailable.host()) + ":" + unavailable.port();
     String hint =
         unavailable.reason() == PortUnavailableException.Reason.IN_USE
-            ? ", perhaps by another node"
+            ? ", perhaps by another node; choose another with --http or the setting http.port"
             : "";
     return new CannotStartException(
         CannotStartException.Reason.PORT_UNAVAILABLE,

@@ -60,7 +60,8 @@ public final class P2pPart implements NodePart {
         && error.reason() == Libp2pException.Reason.UNREACHABLE) {
       return new CannotStartException(
           CannotStartException.Reason.PORT_UNAVAILABLE,
-          text.replaceFirst("listen on", "listen for peers on") + "; see the setting p2p.listen",
+          text.replaceFirst("listen on", "listen for peers on")
+              + "; choose another with --p2p or the setting p2p.listen",
           failure);
     }
     return new CannotStartException(

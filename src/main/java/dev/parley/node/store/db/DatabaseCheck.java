@@ -152,7 +152,10 @@ final class DatabaseCheck {
     }
     if (message.contains("While lock file")) {
       return new StoreException(
-          "the data directory " + directory + " is in use by another process", e);
+          "the data directory "
+              + directory
+              + " is in use by another process; a second node needs its own, such as with --data",
+          e);
     }
     if (message.contains("Column families not opened")) {
       byte[] format = storedFormat();
