@@ -90,6 +90,19 @@ test('the search says when it finds nothing, and takes markup as text', async ({
   });
 });
 
+test('a table breaks no name on a desktop, and names its columns on a phone', async ({ browser }) => {
+  await visit(browser, '/reference/metrics', {}, async page => {
+    const lines = cells => cells.map(cell => cell.getClientRects().length);
+    const names = page.locator('td:first-child code');
+    await expect.poll(async () => Math.max(...(await names.evaluateAll(lines)))).toBe(1);
+
+    await page.setViewportSize(PHONE);
+
+    const label = cell => getComputedStyle(cell, '::before').content;
+    await expect.poll(() => page.locator('td:nth-child(3)').first().evaluate(label)).toContain('labels');
+  });
+});
+
 test('examples name the node that the page comes from', async ({ browser }) => {
   await visit(browser, '/build/client', {}, async page => {
     await expect(page.locator('main')).toContainText(`url = '${new URL(docs).origin}'`);

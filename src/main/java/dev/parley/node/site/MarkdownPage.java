@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.commonmark.Extension;
+import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.IdGenerator;
 import org.commonmark.node.AbstractVisitor;
@@ -103,6 +104,9 @@ final class MarkdownPage {
                   if (anchors.containsKey(node)) {
                     attributes.put("id", anchors.get(node));
                   }
+                  if (node instanceof TableCell cell && !cell.isHeader()) {
+                    attributes.put("data-column", columnName(cell));
+                  }
                   languages.describe(node, tag, attributes);
                 })
             .build();
@@ -115,6 +119,17 @@ final class MarkdownPage {
         languages.all(),
         sections,
         downloads);
+  }
+
+  /// The header of a cell's column, which a phone shows beside the cell.
+  private static String columnName(TableCell cell) {
+    Node table = cell.getParent().getParent().getParent();
+    Node headerRow = table.getFirstChild().getFirstChild();
+    Node header = headerRow.getFirstChild();
+    for (Node before = cell.getPrevious(); before != null; before = before.getPrevious()) {
+      header = header.getNext();
+    }
+    return PlainText.of(header).strip();
   }
 
   private List<Section> sections() {
