@@ -17,7 +17,6 @@ export type Retention = Pick<NetworkSettings, 'messageDays' | 'fileDays'>;
 /** What a network's first admin has changed. */
 export interface Founding {
   readonly name?: string | undefined;
-  readonly retention?: Retention | undefined;
 }
 
 /** The private network that the user is in. */
@@ -31,12 +30,6 @@ export interface Network {
   readonly stored: number;
   /** Set if messages are kept for a shorter time than this device knew, until `Colleagues.dismissNotice`. */
   readonly shortened?: { readonly from: number; readonly to: number };
-}
-
-export interface FoundingLimits {
-  readonly retention: Retention;
-  /** In bytes, for each member. */
-  readonly quota: number;
 }
 
 /** Where a link leads. The engine has checked it against the link. */
@@ -60,8 +53,8 @@ export interface LinkPreview {
   readonly needsApproval?: true;
   /** The link leads on to a listed group, whose title only members can see. */
   readonly continuesToGroup?: true;
-  /** Set for the link of a network's first admin, with the limits that apply unless she chooses others. */
-  readonly founding?: FoundingLimits;
+  /** Set for the link of a network's first admin. */
+  readonly isFirst?: true;
   /** Whether the user is already a member, so that joining only opens the chat. */
   readonly joined: boolean;
 }

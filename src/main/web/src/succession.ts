@@ -69,6 +69,8 @@ export interface UndoPreview {
 export interface ReplaceOptions {
   /** Those of `LostAccount.invitees` who are removed too. */
   readonly remove?: readonly Address[];
+  /** Whether the links by which the account has joined are revoked, since the lost device has them. The default. */
+  readonly withUsedLinks?: boolean;
   /** Undoes what the account has done as an admin of the network since then. */
   readonly undoSince?: Time | undefined;
   /** Whether the user has confirmed a `many_joins` warning. */

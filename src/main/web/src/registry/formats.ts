@@ -4,8 +4,5 @@ import { eventFormat } from '../engine/features/events/format';
 import { pollFormat } from '../engine/features/polls/format';
 import type { TextFormat } from '../engine/protocol/format';
 
-/**
- * The first format that decodes a text applies, in the order in which the UI draws them. Events precede polls, since a
- * poll with a date is an event.
- */
+/** The first format that decodes a text applies, in the order in which the UI draws them. */
 export const FORMATS: readonly TextFormat<unknown>[] = [callFormat, eventFormat, pollFormat];

@@ -21,6 +21,7 @@ import { isSingleChat } from './shared/single-chat';
 import { t } from './shared/texts';
 import { columns } from './shared/viewport';
 import { listenToKeys } from './shortcuts';
+import { listedChats } from './widgets/messages/read-only';
 import { showUnreadCount } from './widgets/messages/unread-count';
 
 const NewChat = lazy(async () => (await import('./screens/new-chat/new-chat')).NewChat);
@@ -126,7 +127,7 @@ function Pane(): JSX.Element | null {
     case 'joining':
     case 'arriving':
       if (isSingleChat) return <AwaitedChat />;
-      if (parley.conversations.value.length === 0 && !awaitsChats(parley)) {
+      if (listedChats(parley).length === 0 && !awaitsChats(parley)) {
         return (
           <div class="first-chat-pane">
             <FirstChat />

@@ -5,11 +5,12 @@ import { closeView, endSearch, view } from './screens/list/view';
 import { deselectMessage, focusComposer, focusSearch, isComposerFocused, isInSelectedMessage } from './shared/focus';
 import { allowChatSwitch, closePanel, isPanel, route, startOver } from './shared/route';
 import { isSingleChat } from './shared/single-chat';
+import { listedChats } from './widgets/messages/read-only';
 
 /** The conversation before or after the open one; with `unread`, the next one with unread messages. */
 function neighbour(parley: Parley, step: 1 | -1, unread: boolean): ChatId | undefined {
   const shown = view.value;
-  const all = (shown === 'requests' || shown === 'archived' ? parley[shown] : parley.conversations).value;
+  const all = shown === 'requests' || shown === 'archived' ? parley[shown].value : listedChats(parley);
   const open = 'chat' in route.value ? route.value.chat : undefined;
   const from = all.findIndex(chat => chat.id === open);
   const ahead = step > 0 ? all.slice(from + 1) : all.slice(0, Math.max(from, 0)).reverse();

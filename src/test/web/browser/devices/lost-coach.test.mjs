@@ -50,7 +50,7 @@ test('the coach of a team and of a private group loses his phone, and the parent
   await phone.close();
 
   await press(ada, 'Settings');
-  await press(ada, /^Manage club/);
+  await press(ada, /^Administration/);
   await press(ada, /Options for .Tom/);
   await ada.locator('dialog[open] button', { hasText: 'Replace a lost account' }).click();
   await press(ada, 'Lock out and create link');

@@ -124,10 +124,9 @@ test('a taken name is refused before a passkey is made, and leads to the login',
   await page.getByLabel('Your name').fill('ada');
   await press(page, /^Join/);
   await press(page, 'Is that you? Log in');
-  await press(page, 'Ask an admin');
-  await confirm(page, 'OK');
   await expect(page.getByText('Enter recovery words')).toHaveCount(0);
   await press(page, 'Other ways to log in');
+  await page.getByText('An admin can send you a link').waitFor();
   await press(page, 'Enter recovery words');
   await expect.poll(passkeys).toHaveLength(0);
 });

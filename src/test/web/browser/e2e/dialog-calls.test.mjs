@@ -18,7 +18,7 @@ import {
   videoCall,
 } from '../support/calls.mjs';
 import { expect } from '../support/expect.mjs';
-import { story, test } from '../support/fixtures.ts';
+import { OPEN, story, test } from '../support/fixtures.ts';
 import {
   chatRow,
   copyInviteLink,
@@ -378,7 +378,7 @@ test('a muted chat does not ring', async () => {
 });
 
 test('a message request does not ring', async ({ browser, nodes }) => {
-  const { url } = await nodes.start('local');
+  const { url } = await nodes.start('open', OPEN);
   const cem = await observed(await openPage(browser, url));
   await start(cem, 'Cem');
   const stranger = await openPage(browser, await copyInviteLink(cem));

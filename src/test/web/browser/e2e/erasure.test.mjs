@@ -6,14 +6,14 @@ import { directory } from '../../support/nodes.mjs';
 import { until } from '../../support/wait.mjs';
 import { onDisk } from '../support/browser.mjs';
 import { expect } from '../support/expect.mjs';
-import { independentTests, test } from '../support/fixtures.ts';
+import { independentTests, OPEN, test } from '../support/fixtures.ts';
 import { chatRow, copyInviteLink, openPage, openRequest, press, remove, sees, start, write } from '../support/user.mjs';
 
 independentTests({ full: true });
 
 let node;
 test.beforeAll(async ({ nodes }) => {
-  ({ url: node } = await nodes.start('local'));
+  ({ url: node } = await nodes.start('open', OPEN));
 });
 
 /** The files of a profile that contain these bytes. */

@@ -57,7 +57,6 @@ test('a club plans its weekly training in two time zones', async ({ browser, two
   await dates.nth(1).getByText('18:00').waitFor();
   await dates.nth(2).getByText('17:00').waitFor();
   await button(dates.first(), 'Yes').click();
-  await press(ken, 'Only myself');
   await ada.getByText('Coming: 1').waitFor();
 
   await press(ada, 'View event');
@@ -139,12 +138,19 @@ test('a father answers for two siblings, of whom one is ill for a week', async (
   await confirm(ada, 'Send event');
   await press(ada, 'View event');
 
-  await ken.goBack();
-  const question = ken.getByRole('group', { name: /Are you coming/ });
-  await button(question, 'Yes').click();
+  await button(ken.locator('.message'), 'Yes').click();
+  await expect(listed('Coming')).toHaveText(['Ken']);
+  await press(ken, 'View event');
+  await press(ken, /^Answer for children or guests/);
   await ken.getByLabel('Name of one child').fill('Leo');
   await ken.getByLabel('Another name').fill('Emma');
-  await confirm(ken, /^Only .?Leo and Emma/);
+  await press(ken, /^Only .?Leo and Emma/);
+  await ken.getByLabel('Name of one child').waitFor({ state: 'detached' });
+  await ken.keyboard.press('Escape');
+  await ken.locator('dialog[open]').waitFor({ state: 'detached' });
+  await ken.goBack();
+  const question = ken.getByRole('group', { name: /Are you coming/ });
+  for (const child of ['Leo', 'Emma']) await answer(question, child, 'Yes');
   await expect(listed('Coming')).toHaveText(['Emma', 'Leo']);
 
   await press(ada, 'Next date');

@@ -95,7 +95,6 @@ for (const [look, colorScheme] of Object.entries({ day: 1, night: 0 }))
     await announce(`Training by ${look}`);
     await browser.find('.message', `Training by ${look}`);
     await browser.click('.message button:enabled', 'Yes');
-    await browser.click('dialog button', 'Only myself');
     await ada
       .locator('.message', { hasText: `Training by ${look}` })
       .getByText('Coming: 1')

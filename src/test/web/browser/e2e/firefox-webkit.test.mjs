@@ -8,7 +8,7 @@ import { directory } from '../../support/nodes.mjs';
 import { program } from '../../support/programs.mjs';
 import { launch } from '../support/browser.mjs';
 import { expect } from '../support/expect.mjs';
-import { story, test } from '../support/fixtures.ts';
+import { OPEN, story, test } from '../support/fixtures.ts';
 import { record, wav } from '../support/test-media.mjs';
 import * as user from '../support/user.mjs';
 import { eventually, firefox, speakers, webkit } from '../support/webdriver.mjs';
@@ -21,7 +21,7 @@ let address, stopSpeakers;
 test.beforeAll(async ({ nodes }) => {
   writeFileSync(photo, drawIcons()['icon-maskable.png']);
   for (const name of ['firefox-esr', 'WebKitWebDriver', 'xvfb-run', 'pulseaudio']) program(name);
-  ({ url: address } = await nodes.start('local'));
+  ({ url: address } = await nodes.start('open', OPEN));
   stopSpeakers = speakers(directory);
 });
 const both = [];

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { CALL_FLAGS, hangUp, observed, receives } from '../support/calls.mjs';
 import { expect } from '../support/expect.mjs';
 import { story, test } from '../support/fixtures.ts';
-import { copyInviteLink, openPage, press, start, write } from '../support/user.mjs';
+import { openPage, press, start, write } from '../support/user.mjs';
 
 story({ full: true, flags: CALL_FLAGS });
 
@@ -19,16 +19,16 @@ const openWindow = async (browser, address) =>
 const offer = page => page.getByRole('button', { name: 'Turn on notifications' });
 const chatOf = page => page.locator('.main-pane');
 
-test('the first screen says how to get a second person and how to found a club, and asks nothing', async ({
+test('the first screen says how to start a second node and how to invite other devices, and asks nothing', async ({
   browser,
 }) => {
   ada = await openWindow(browser, url);
   await start(ada, 'Ada');
-  await ada.getByText('Open it in a private window').waitFor();
+  await ada.getByText('Start a second node').waitFor();
 
   const [guide] = await Promise.all([
     ada.context().waitForEvent('page'),
-    ada.getByRole('link', { name: /^Found a club/ }).click(),
+    ada.getByRole('link', { name: 'Set up Parley for other devices' }).click(),
   ]);
   await expect(guide.locator(':target')).toHaveText('Found a club');
   await guide.getByText('--http 0.0.0.0:3000').first().waitFor();
@@ -41,7 +41,13 @@ test('the first screen says how to get a second person and how to found a club, 
 test('the copied link leads a second person to a first message, and only that brings the offer', async ({
   browser,
 }) => {
-  const link = await copyInviteLink(ada);
+  await press(ada, 'New chat');
+  await press(ada, /^Your invite link/);
+  await ada.getByText('Open it in a private window').waitFor();
+  await press(ada, 'Copy link');
+  await ada.getByText('Link copied').waitFor();
+  await ada.keyboard.press('Escape');
+  const link = await ada.evaluate(() => navigator.clipboard.readText());
   assert.equal(new URL(link).origin, new URL(url).origin);
 
   ken = await openWindow(browser, link);
@@ -60,7 +66,6 @@ test('the message is in sight at once, and is answered', async () => {
   await expect(ada.getByText('No chats yet')).toHaveCount(0);
 
   await request.click();
-  await press(ada, 'Accept');
   await write(ada, 'It does.');
 
   await chatOf(ken).getByText('It does.', { exact: true }).waitFor();

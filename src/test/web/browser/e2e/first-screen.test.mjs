@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import { independentTests, test } from '../support/fixtures.ts';
+import { independentTests, OPEN, test } from '../support/fixtures.ts';
 import { pusher, tapNotification, usePushService } from '../support/pusher.mjs';
 import { copyInviteLink, openPage, openRequest, press, start, write } from '../support/user.mjs';
 
@@ -20,7 +20,7 @@ let node;
 test.beforeAll(async ({ nodes }) => {
   await once(service.listen(0, '127.0.0.1'), 'listening');
   const settings = { PARLEY_HTTP_PUSH_HOSTS: PUSH_HOST, PUSH_SERVICE_PORT: service.address().port };
-  node = await nodes.start('local', settings);
+  node = await nodes.start('open', { ...OPEN, ...settings });
 });
 
 /** Runs in the page before its own script. `window.counted` resolves when an element has the text. */

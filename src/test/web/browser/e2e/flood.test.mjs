@@ -48,7 +48,7 @@ test('an admin sees which node floods the network, removes it and purges, and no
   await ada.getByRole('button', { name: /^Message requests/ }).waitFor();
 
   await press(ada, 'Settings');
-  await press(ada, 'Manage club');
+  await press(ada, 'Administration');
   await press(ada, /^Server/);
   await heading(/Data from strangers is coming from .Raspberry Pi/).waitFor();
   await expect(servers.first()).toHaveText(/Raspberry Pi.*Likely source/);
@@ -67,7 +67,7 @@ test('an admin sees which node floods the network, removes it and purges, and no
   await expect(cloudRow).not.toHaveText(/strangers/);
   await press(ada, 'Back');
   await heading('People').waitFor();
-  await heading('Not in the club').waitFor({ state: 'detached' });
+  await heading('Non-members').waitFor({ state: 'detached' });
   await converged(first, cloud);
   await until(() => diskBytes(first) + diskBytes(cloud) < DIRECT_BYTES / 2, 'that the databases shrink');
 });

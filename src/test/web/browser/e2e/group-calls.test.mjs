@@ -130,9 +130,9 @@ test('somebody who is added during the call gets in by calling, and the others k
 test('a member who is removed from the club is cut off', async () => {
   await joinForGood(eva);
   await press(ada, 'Settings');
-  await press(ada, 'Manage club');
+  await press(ada, 'Administration');
   await press(ada, /Options for .Eva/);
-  await ada.locator('dialog[open] button', { hasText: 'Remove from club' }).click();
+  await ada.locator('dialog[open] button', { hasText: 'Remove member' }).click();
   await confirmDanger(ada);
 
   for (const page of [ada, ben]) await hasConnections(page, 1);

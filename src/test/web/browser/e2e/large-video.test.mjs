@@ -7,7 +7,7 @@ import { directory } from '../../support/nodes.mjs';
 import { program } from '../../support/programs.mjs';
 import { launch } from '../support/browser.mjs';
 import { expect } from '../support/expect.mjs';
-import { story, test } from '../support/fixtures.ts';
+import { OPEN, story, test } from '../support/fixtures.ts';
 import { hasPlayed, isPainted } from '../support/test-media.mjs';
 import * as user from '../support/user.mjs';
 import { eventually, firefox, speakers } from '../support/webdriver.mjs';
@@ -50,7 +50,7 @@ function brightness(file) {
 let stopSpeakers, chromium, ada, ken;
 test.beforeAll(async ({ nodes }) => {
   for (const name of ['firefox-esr', 'pulseaudio', 'ffmpeg', 'ffprobe']) program(name);
-  const { url: address } = await nodes.start('local');
+  const { url: address } = await nodes.start('open', OPEN);
   stopSpeakers = speakers(directory);
   film();
   chromium = await launch({ full: true });

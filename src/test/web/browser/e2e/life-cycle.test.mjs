@@ -14,7 +14,7 @@ import {
   suspend,
   withFaults,
 } from '../support/faults.mjs';
-import { independentTests, test } from '../support/fixtures.ts';
+import { independentTests, OPEN, test } from '../support/fixtures.ts';
 import {
   chatRow,
   confirm,
@@ -33,7 +33,7 @@ independentTests({ full: true });
 let url, ben, link;
 let phones = 0;
 test.beforeAll(async ({ browser, nodes }) => {
-  ({ url } = await nodes.start('local'));
+  ({ url } = await nodes.start('open', OPEN));
   ben = await openPage(browser, url);
   await start(ben, 'Ben');
   link = await copyInviteLink(ben);

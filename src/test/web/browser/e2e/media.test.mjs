@@ -1,7 +1,7 @@
 // Voice messages, videos and streaming through the service worker, between two people.
 import assert from 'node:assert/strict';
 import { expect } from '../support/expect.mjs';
-import { story, test } from '../support/fixtures.ts';
+import { OPEN, story, test } from '../support/fixtures.ts';
 import { hasPlayed, isPainted, noisyVideo, record, wav } from '../support/test-media.mjs';
 import { copyInviteLink, openPage, openRequest, press, start, write } from '../support/user.mjs';
 
@@ -16,7 +16,7 @@ const expectedErrors = /^Failed to load resource.*404/;
 
 let node, ada, ken, song;
 test.beforeAll(async ({ browser, nodes }) => {
-  ({ url: node } = await nodes.start('local'));
+  ({ url: node } = await nodes.start('open', OPEN));
   ada = await openPage(browser, node, { permissions: ['microphone'], expectedErrors });
   await start(ada, 'Ada');
   ken = await openPage(browser, await copyInviteLink(ada), { expectedErrors });

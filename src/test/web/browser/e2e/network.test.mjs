@@ -113,9 +113,9 @@ test('a member links another device', async ({ browser }) => {
 
 test('the admin removes a member and purges her data, from the page', async () => {
   await press(ada, 'Settings');
-  await press(ada, 'Manage club');
+  await press(ada, 'Administration');
   await press(ada, /Options for .Mara/);
-  await ada.locator('dialog[open] button', { hasText: 'Remove from club' }).click();
+  await ada.locator('dialog[open] button', { hasText: 'Remove member' }).click();
   await ada.getByLabel('Delete everything they posted').check();
   await press(ada, 'Remove and delete data');
   await ada.getByText(/Mara. was removed/).waitFor();
@@ -126,11 +126,11 @@ test('the admin removes a member and purges her data, from the page', async () =
 });
 
 test('the admin lets the removed member back in', async () => {
-  await card(ada, 'Not in the club')
+  await card(ada, 'Non-members')
     .getByRole('button', { name: /Former member/ })
     .click();
-  await ada.getByRole('menuitem', { name: 'Add to club' }).click();
-  await press(ada, 'Add to club');
+  await ada.getByRole('menuitem', { name: 'Add as a member' }).click();
+  await press(ada, 'Add');
   await ada.getByText('was added').waitFor();
 
   await mara.reload();

@@ -23,13 +23,6 @@ test.beforeAll(async ({ browser, nodes }) => {
   ada = await open(browser, node.firstLink);
   await ada.getByLabel('Your name').fill('Ada');
   await ada.getByLabel('Name of your club, family or company').fill('FC Riverside');
-  await ada.getByText(/Each person can store .?1 GB/).waitFor();
-  await expect(ada.getByLabel('Keep messages for')).toHaveValue('365');
-  const shownForFiles = ada.getByLabel('Keep photos and files for').locator('option:checked');
-  await expect(shownForFiles).toHaveText(/365.? days/);
-  await ada.getByLabel('Keep messages for').selectOption({ label: 'Forever' });
-  await expect(shownForFiles).toHaveText('Forever');
-  await ada.getByLabel('Keep photos and files for').selectOption('90');
   await press(ada, 'Continue');
   await opened(ada, 'General');
   tom = await open(browser, await manage('invite'));
@@ -57,14 +50,14 @@ async function copyLink(team, explanation, confirmation) {
   return link;
 }
 
-test('founding applies the chosen retention, and creates the poster', async () => {
+test('founding creates the poster, and nothing expires', async () => {
   await press(tom, 'New chat');
   await press(tom, /^Invite people/);
   await tom.getByText('Anyone with this link can ask to join.').waitFor();
   await tom.keyboard.press('Escape');
 
   const { message_days: messageDays, file_days: fileDays } = JSON.parse(await manage('status', '--json')).settings;
-  assert.deepEqual([messageDays, fileDays], [0, 90]);
+  assert.deepEqual([messageDays, fileDays], [0, 0]);
 });
 
 test('the admin’s invitation opens on a link that admits at once, and she can turn the poster off', async () => {
@@ -76,7 +69,8 @@ test('the admin’s invitation opens on a link that admits at once, and she can 
 
   await approval.click();
   await ada.getByText('Anyone with this link can ask to join.').waitFor();
-  await press(ada, /^Turn off this link/);
+  await press(ada, 'Manage links');
+  await press(ada, /^Link with approval/);
   await press(ada, 'Turn off');
 
   await ada.getByText('Link turned off').waitFor();
@@ -87,9 +81,9 @@ for (const team of Object.keys(TEAMS))
   test(`without a poster, the link to the ${team} names whom to ask, and works once she is in the club`, async ({
     browser,
   }) => {
-    const link = await copyLink(team, /tells anyone else to ask .?Ada/, 'It only works for club members');
+    const link = await copyLink(team, /tells anyone else to ask .?Ada/, /It only works for members of .?FC Riverside/);
     const parent = await open(browser, link);
-    await parent.getByText(/Ask .?Ada.? for an invite to the club/).waitFor();
+    await parent.getByText(/Ask .?Ada.? for an invite to .?FC Riverside/).waitFor();
 
     await parent.goto(linkAt(home, (await manage('invite')).trim()));
     await parent.getByLabel('Your name').fill(`Father of the ${team}`);
@@ -108,7 +102,7 @@ for (const [team, name] of [
 ])
   test(`with a poster, one link takes her to the ${team}, across a reload and the wait`, async ({ browser }) => {
     await manage('invite', '--approval');
-    const link = await copyLink(team, 'once a club admin lets them in', /^Link copied$/);
+    const link = await copyLink(team, 'once one of its admins lets them in', /^Link copied$/);
     const parent = (parents[name] = await open(browser, link));
     const urls = [];
     parent.context().on('request', request => urls.push(request.url().split('#')[0]));

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { expect } from '../support/expect.mjs';
-import { independentTests, test } from '../support/fixtures.ts';
+import { independentTests, OPEN, test } from '../support/fixtures.ts';
 import { photo } from '../support/test-media.mjs';
 import { copyInviteLink, openPage, openRequest, press, sees, start, write } from '../support/user.mjs';
 
@@ -17,7 +17,7 @@ let answerPiece = pass;
 
 let ada, ken;
 test.beforeAll(async ({ browser, nodes }) => {
-  const { url: node } = await nodes.start('local');
+  const { url: node } = await nodes.start('open', OPEN);
   ada = await openPage(browser, node);
   await start(ada, 'Ada');
   ken = await openPage(browser, await copyInviteLink(ada), { phone: true });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { launch } from '../support/browser.mjs';
 import { expect } from '../support/expect.mjs';
-import { independentTests, test } from '../support/fixtures.ts';
+import { independentTests, OPEN, test } from '../support/fixtures.ts';
 import {
   chatRow,
   copyInviteLink,
@@ -52,7 +52,7 @@ const proxy = createServer((incoming, answer) => {
 let node, browser;
 let origin;
 test.beforeAll(async ({ nodes }) => {
-  node = new URL((await nodes.start('local')).url);
+  node = new URL((await nodes.start('open', OPEN)).url);
   await new Promise(resolve => proxy.listen(0, '127.0.0.1', resolve));
   // The page makes no invite links for localhost, and service workers need a secure origin.
   origin = `http://chat.test:${proxy.address().port}`;

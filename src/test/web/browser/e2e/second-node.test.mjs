@@ -31,7 +31,7 @@ test('the first screen says what Parley is, and its command connects a peer', as
   await start(ada, 'Ada');
   await ada.getByText('Parley is a peer-to-peer messenger').waitFor();
   await ada.getByText('No peer is connected').waitFor();
-  await expect(ada.getByRole('link', { name: 'Be a second person there' })).toHaveCount(0);
+  await expect(ada.getByRole('link', { name: 'Chat from the second node' })).toHaveCount(0);
 
   await press(ada, 'Copy command');
   let program;
@@ -47,21 +47,25 @@ test('its link makes her a second person in the same browser, who writes to the 
   await until(() => output.includes('Parley is running'), 'the second node to be ready');
   [ken] = await Promise.all([
     ada.context().waitForEvent('page'),
-    ada.getByRole('link', { name: 'Be a second person there' }).click(),
+    ada.getByRole('link', { name: 'Chat from the second node' }).click(),
   ]);
   await start(ken, 'Ken');
   await write(ken, 'Hello from the second node');
 
   await chatRow(ada, 'Hello from the second node').click();
-  await press(ada, 'Accept');
+  await expect(ada.locator('#composer')).toBeVisible();
+  await expect(ada.getByRole('button', { name: /^(Accept|Message requests)/ })).toHaveCount(0);
+  await expect(ada.getByText('1 peer is connected')).toBeVisible();
 });
 
 test('a text that is written while the second node is down arrives after its restart', async () => {
   await stopSecond();
+  await ada.getByText('No peer is connected').waitFor();
   await write(ada, 'Are you there?');
   await sees(ada, 'Are you there?');
 
   startSecond();
 
   await sees(ken, 'Are you there?');
+  await ada.getByText('1 peer is connected').waitFor();
 });

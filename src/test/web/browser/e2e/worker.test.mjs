@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { until } from '../../support/wait.mjs';
 import { expect } from '../support/expect.mjs';
-import { independentTests, test } from '../support/fixtures.ts';
+import { independentTests, OPEN, test } from '../support/fixtures.ts';
 import { pusher } from '../support/pusher.mjs';
 import {
   connected,
@@ -21,7 +21,7 @@ independentTests({ full: true });
 
 let node;
 test.beforeAll(async ({ nodes }) => {
-  ({ url: node } = await nodes.start('local'));
+  ({ url: node } = await nodes.start('open', OPEN));
 });
 
 const WITH_NOTIFICATIONS = {

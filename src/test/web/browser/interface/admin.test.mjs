@@ -88,7 +88,7 @@ test('an admin changes a role, and removes a person with what was selected', ({ 
     await choose('Remove as admin')(page);
     await see('no longer an admin')(page);
     await press(/Options for .Ada/)(page);
-    await choose('Remove from club')(page);
+    await choose('Remove member')(page);
     await page.getByLabel('people who joined through them').check();
     await page.getByLabel('Turn off 1 other invite link').check();
     await confirm(page, 'Remove');

@@ -67,7 +67,7 @@ test('the menu of a private chat and the sheet of a member can block, and only t
     await expect.poll(() => callsOf(page, 'block')).toHaveLength(2);
   }));
 
-test('an admin adds people, and decides in the details or beside the link whether they see earlier messages', ({
+test('an admin adds people, and decides in the details whether they see earlier messages, which the link’s sheet repeats', ({
   visit,
 }) =>
   visit('', {}, async page => {
@@ -80,8 +80,12 @@ test('an admin adds people, and decides in the details or beside the link whethe
     await steps(pressInSheet('Close'), closed)(page);
 
     await pressInDetails('Invite with a link')(page);
-    await page.getByRole('dialog').getByRole('switch', { name, checked: true }).click();
-    await steps(see('You hid earlier messages'), pressInSheet('Close'), closed, details('Node news'))(page);
+    await page.getByRole('dialog').getByText(name).waitFor();
+    await steps(pressInSheet('Close'), closed)(page);
+    await page.getByRole('switch', { name }).click();
+    await steps(see('You hid earlier messages'), pressInDetails('Invite with a link'), see('Manage links'))(page);
+    await expect(page.getByRole('dialog').getByText(name)).toHaveCount(0);
+    await steps(pressInSheet('Close'), closed, details('Node news'))(page);
 
     await page.locator('.details .row', { hasText: name }).getByText('Off', { exact: true }).waitFor();
     await expect(page.getByRole('switch', { name })).toHaveCount(0);

@@ -63,12 +63,12 @@ for (const [userAgent, link] of [
   ['Mozilla/5.0 (Linux; Android 14)', 'geo:0,0?q=At%20the%20boathouse'],
   ['Mozilla/5.0 (Macintosh)', 'https://maps.apple.com/?q=At%20the%20boathouse'],
 ]) {
-  test(`a card begins with its date, and its place opens the map of ${userAgent}`, ({ visit }) =>
+  test(`a card begins with its title, and its place opens the map of ${userAgent}`, ({ visit }) =>
     visit('', { userAgent }, async page => {
       await training(page);
       const card = page.locator('.log').getByRole('group', { name: 'Training' });
 
-      await expect(card).toHaveText(/^Sat.*boathouse.*Training.*Coming: 3/s);
+      await expect(card).toHaveText(/^Training.*Sat.*boathouse.*Coming: 3/s);
       await expect(card.getByRole('link', { name: 'At the boathouse' })).toHaveAttribute('href', link);
     }));
 }
@@ -76,7 +76,7 @@ for (const [userAgent, link] of [
 test('whoever names a guest chooses whether she comes too, and Enter chooses nothing', ({ visit }) =>
   visit('', {}, async page => {
     const parties = async () => (await calls(page)).filter(call => call.startsWith('setParty'));
-    const open = press('Who do you answer for?');
+    const open = press('Answer for children or guests');
     await steps(details, open, fill('Name of one child', 'Lisa'))(page);
     await page.keyboard.press('Enter');
     await press('Me and Lisa')(page);

@@ -223,3 +223,14 @@ test('a morning’s work at 1280 pixels by keyboard alone', async ({ visit }) =>
     await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
   });
 });
+
+test('a chat that is opened from the search no longer hides the list', ({ visit }) =>
+  visit('', {}, async page => {
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('Harbour');
+
+    await page.locator('.search-results .chat-row', { hasText: 'Harbour crew' }).first().click();
+
+    await expect(page.locator('.chat-header')).toContainText('Harbour crew');
+    await expect(page.getByRole('searchbox', { name: 'Search', exact: true })).toHaveValue('');
+  }));

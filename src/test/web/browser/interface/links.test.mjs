@@ -46,6 +46,15 @@ test('the field and the button for joining stay above the keyboard of a small ph
     });
   }));
 
+test('founding asks for two names, and its button is in view on a small phone', ({ visit }) =>
+  visit('?welcome#join=first', { phone: true }, async page => {
+    await page.setViewportSize({ width: 360, height: 640 });
+
+    await expect(page.getByRole('button', { name: 'Continue' })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('textbox')).toHaveCount(2);
+    await expect(page.getByRole('combobox')).toHaveCount(0);
+  }));
+
 test('the first admin names the network', ({ visit }) =>
   visit('?welcome#join=first', {}, async page => {
     await page.getByLabel('Your name').fill('Ada');
@@ -132,6 +141,22 @@ test('a link in a message opens in the page, and one for another server offers a
     assert.equal(page.context().pages().length, 1);
   }));
 
+test('a link to a message has a label, which names only a chat that the user is in', ({ visit }) =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+
+    await page.evaluate(() => {
+      const linkTo = chat => `${location.origin}/#chat=${chat}&message=${'cd'.repeat(32)}`;
+      const text = [window.chatNamed('Rowing club'), 'ab'.repeat(32)].map(linkTo).join(' ');
+      window.parley.arrive(window.people.ada, window.chatNamed('Ada'), text);
+    });
+
+    await expect(page.locator('.message').last().getByRole('link')).toHaveText([
+      /^Message in .?Rowing club/,
+      'Link to a message',
+    ]);
+  }));
+
 test('a hostile link for a node cannot add to the command', ({ visit }) =>
   visit('', {}, async page => {
     await goTo({ at: 'begin' })(page);
@@ -188,6 +213,7 @@ test('turning approval on revokes a link that was not shared, and lists one that
     await toggle(false);
     await press('Copy link')(page);
     await toggle(true);
+    await press('Manage links')(page);
     await page.getByRole('button', { name: /Expires .*Turn off/ }).waitFor();
     await expect
       .poll(() => calls(page))
@@ -218,6 +244,7 @@ test('an admin turns off another admin’s flooded link, and gets no link of the
   visit('', {}, async page => {
     await groupLinks([{ used: 5000 }, { used: 300, state: 'used_up' }])(page);
     await groupLink(page);
+    await press('Manage links')(page);
     await press(/Used up/)(page);
     await press(/^Turn off$/)(page);
     await see('This keeps 300 people')(page);

@@ -353,3 +353,13 @@ test('the times in the list become days when the page stays open over night', ({
     await page.clock.fastForward('24:00:00');
     await row.getByText('Tue').waitFor();
   }));
+
+test('the preview of a group’s message shortens a long name to its first word', ({ visit }) =>
+  visit('', { phone: true }, async page => {
+    await page.evaluate(() => {
+      const author = { ...window.people.ada, name: 'Hildegard Schönberger' };
+      window.parley.arrive(author, window.chatNamed('Harbour crew'), 'Until Sunday');
+    });
+
+    await expect(page.locator('.chat-row', { hasText: 'Until Sunday' })).toContainText(/Hildegard:\s*Until Sunday/);
+  }));

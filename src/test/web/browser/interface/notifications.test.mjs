@@ -201,13 +201,19 @@ test('the list offers the installation on Android until it is dismissed', ({ vis
     await expect(row(page)).toHaveCount(0);
   }));
 
-test('without Background Sync a chat says that Parley must stay open while a message is unsent', ({ visit }) =>
+test('without Background Sync a chat says that Parley must stay open, but only while it is offline', ({ visit }) =>
   visit('', { phone: true }, async page => {
     const warning = page.locator('.chat').getByText('Keep Parley open');
     await chat('Ada')(page);
+    const connect = state =>
+      page.evaluate(state => {
+        const { connection } = window.parley;
+        connection.value = { ...connection.value, state };
+      }, state);
+    await connect('offline');
     await page.evaluate(() => (window.parley.unsent.value = { oldest: '1', isEncrypting: false }));
     await warning.waitFor();
-    await page.evaluate(() => (window.parley.unsent.value = undefined));
+    await connect('live');
     await warning.waitFor({ state: 'detached' });
   }));
 

@@ -83,7 +83,7 @@ test('a new device is announced until it is dismissed, and devices can be rename
     await press('Save')(page);
     await page.getByRole('button', { name: /^My phone This device/ }).waitFor();
     await press(/^iPhone.*Last active/)(page);
-    await press('Remove from list')(page);
+    await press(/^Remove from list/)(page);
     await page.getByRole('button', { name: /^iPhone/ }).waitFor({ state: 'detached' });
   }));
 
@@ -278,4 +278,15 @@ test('a passkey that does not work blocks a new device, but not the lock-out', (
     await press('Lock out my other devices')(page);
 
     await expect.poll(() => calls(page)).toContain('lockOut');
+  }));
+
+test('the row of another device leads to “I lost a device”', ({ visit }) =>
+  visit('', { phone: true }, async page => {
+    await open(page, 'account');
+    await press(/^iPhone.*Last active/)(page);
+
+    await page.getByRole('dialog').getByRole('button', { name: 'I lost a device' }).click();
+
+    await expect(page.getByRole('button', { name: 'Lock out my other devices' })).toBeVisible();
+    await expect(page.getByRole('dialog')).toHaveCount(0);
   }));

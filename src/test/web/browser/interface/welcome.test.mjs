@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { eventually } from '../../support/wait.mjs';
 import { privateServer } from '../screens/links.mjs';
-import { OTHER_WORDS, press, WORDS } from '../screens/steps.mjs';
+import { OTHER_WORDS, press, see, WORDS } from '../screens/steps.mjs';
 import { expect } from '../support/expect.mjs';
 import { test } from '../support/fixtures.ts';
 import { calls } from '../support/sample-calls.mjs';
@@ -107,8 +107,7 @@ test('a link that is opened while the page says to ask an admin is shown at once
   visit('?welcome', {}, async page => {
     await privateServer(page);
     await press('I’m already a member')(page);
-    await press('Ask an admin')(page);
-    await page.getByRole('dialog').waitFor();
+    await see('An admin can send you a link')(page);
 
     await page.evaluate(() => {
       location.hash = 'join=group';

@@ -28,8 +28,8 @@ export function sampleEvent(fields: NewEvent): Pick<Message, 'content' | 'respon
   const event: CalendarEvent = withText(fields, 'Soon');
   const first = { index: 0, start: event.start };
   const responses = [
-    ...WITH_CHILD.map(name => ({ by: mara, answer: encodeRsvp(event, first, 'yes', name) })),
-    ...[ada, ken].map(by => ({ by, answer: encodeRsvp(event, first, by === ken ? 'no' : 'yes') })),
+    ...WITH_CHILD.map(name => ({ by: mara, answer: encodeRsvp(first, 'yes', name) })),
+    ...[ada, ken].map(by => ({ by, answer: encodeRsvp(first, by === ken ? 'no' : 'yes') })),
     {
       by: ada,
       answer: encodeChange({ type: 'cancel', index: 1, andFollowing: false, isCancelled: true, reason: 'Storm' }),
@@ -63,7 +63,6 @@ const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
           hasUnsent: false,
           mayAnswer: true,
           party: WITH_CHILD,
-          isPartyChosen: true,
           isOrganizer: true,
         }
       : [];

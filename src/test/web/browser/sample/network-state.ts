@@ -52,7 +52,7 @@ const CODES: Record<string, LinkPreview | Problem> = {
     title: 'Parley',
     members: 0,
     joined: false,
-    founding: { retention: { messageDays: 365, fileDays: 0 }, quota: 1e9 },
+    isFirst: true,
   },
   node: { leadsTo: 'node', title: NAME, members: 42, joined: false },
   other: { code: 'link_for_other' },

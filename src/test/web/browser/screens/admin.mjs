@@ -27,11 +27,8 @@ export default [
   ['node', steps(flood, server(), press(/Raspberry/), dialog)],
   ['add a node', steps(server(), press('Add a server'), see('parley node'))],
   ['invite people', steps(admin(), press('Invite people'), see('Approve new members'))],
-  [
-    'remove a person',
-    steps(admin(), press(/Options for .Ada/), choose('Remove from club'), see('joined through them')),
-  ],
+  ['remove a person', steps(admin(), press(/Options for .Ada/), choose('Remove member'), see('joined through them'))],
   ['hand over', steps(admin(), press(/Options for .Ada/), choose('Hand over'), see('the only admin'))],
-  ['add an outsider', steps(admin(), press('Otto Brandt'), choose('Add to club'), see('closed groups'))],
+  ['add an outsider', steps(admin(), press('Otto Brandt'), choose('Add as a member'), see('closed groups'))],
   ['shorter time', steps(admin(), page => page.getByLabel('Keep messages for').selectOption('30'), dialog)],
 ].map(([name, steps]) => [name, '#operator', steps]);

@@ -123,7 +123,7 @@ export default [
   ['ask to join', '?welcome#join=poster', see('Ask to join')],
   ['team link for an outsider', '?welcome#join=team', see('join this group automatically')],
   ['team link of a listed group', '?welcome#join=listed', see('on to your group')],
-  ['team link for members only', '?welcome#join=members', see('for an invite to the club')],
+  ['team link for members only', '?welcome#join=members', see('for an invite to')],
   ['team link with a poster', '', steps(inNetwork(), hasPoster, groupLink, see('once a club admin lets them in'))],
   [
     'team link without a poster',

@@ -62,7 +62,7 @@ export default [
   [
     'answer for others',
     '',
-    steps(details, press('Who do you answer for?'), fill('Another name', 'Leo'), see('add a surname')),
+    steps(details, press('Answer for children or guests'), fill('Another name', 'Leo'), see('add a surname')),
   ],
   ['edit', '', steps(details, press('Edit event'), see('Save'))],
   ['move', '', steps(details, press('Edit event'), fill('Starts', '2031-04-13T09:30'))],

@@ -49,7 +49,7 @@ export default [
   [
     'sign in to a club',
     '?welcome',
-    steps(withPasskeys('?welcome'), privateServer, press('I’m already a member'), see('Ask an admin')),
+    steps(withPasskeys('?welcome'), privateServer, press('I’m already a member'), see('Other ways to log in')),
   ],
   ['name taken', '?welcome#join=group', steps(type('Your name', 'Ada Ferreira'), press(/^Join/), see('Is that you?'))],
   ['device code', '?welcome', steps(signIn('Link from another device'), type('Code', 'K7DM'), press('Continue'))],

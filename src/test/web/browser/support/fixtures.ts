@@ -52,6 +52,9 @@ interface WorkerFixtures {
   sampleUrl: string;
 }
 
+/** The settings of a node that admits strangers, so that their chats are message requests. */
+export const OPEN = { PARLEY_ACCESS: 'open' };
+
 const LOGS = join(directory, 'logs');
 const NODE_ERRORS = join(LOGS, 'node-errors.log');
 mkdirSync(LOGS);
@@ -110,8 +113,8 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
 
   twoNodes: [
     async ({ nodes }, use) => {
-      const { url, peerAddress, operatorCode } = await nodes.start('first');
-      const second = await nodes.start('second', { PARLEY_P2P_BOOTSTRAP: peerAddress });
+      const { url, peerAddress, operatorCode } = await nodes.start('first', OPEN);
+      const second = await nodes.start('second', { ...OPEN, PARLEY_P2P_BOOTSTRAP: peerAddress });
       const { child } = startCommand(['web', '--node', second.plainUrl, '--port', '0', '--no-open']);
       const [elsewhere] = await once(createInterface(child.stdout!), 'line');
       await use({ url, elsewhere, operatorCode });

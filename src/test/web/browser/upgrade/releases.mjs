@@ -96,7 +96,6 @@ export const next = {
     await page.getByRole('switch', { name: 'Repeat every week' }).check();
     await confirm(page, 'Send event');
     await card(page, 'Training').getByRole('button', { name: 'Yes' }).click();
-    await press(page, 'Only myself');
   },
 
   async checkEvents({ page }) {

@@ -56,11 +56,7 @@ for (const example of vectors('content').messages) {
     );
     assert.deepEqual(items.previous && [items.previous.id, items.previous.ts], example.previous);
     const poll = content.type === TEXT ? pollFormat.decode(content) : undefined;
-    const event = content.type === TEXT ? eventFormat.decode(content) : undefined;
-    assert.deepEqual(
-      event?.isPoll ? { ...poll, event: { start: event.start, minutes: event.minutes } } : poll,
-      example.poll,
-    );
+    assert.deepEqual(poll, example.poll);
     if (content.type === RESPONSE) {
       const { kind, subKey, hash, payload } = content;
       if (example.is === 'vote')

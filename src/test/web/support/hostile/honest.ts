@@ -114,7 +114,7 @@ async function answerEvent(visit: Visit): Promise<void> {
   if (!row) return;
   const event = eventFormat.decode(row.content)!;
   const child = `child ${visit.ledger.responses.length}`;
-  await visit.respond(row, encodeRsvp(event, { index: 0, start: event.start }, 'yes', child));
+  await visit.respond(row, encodeRsvp({ index: 0, start: event.start }, 'yes', child));
 }
 
 async function pin(visit: Visit): Promise<void> {

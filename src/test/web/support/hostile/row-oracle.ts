@@ -221,7 +221,7 @@ export class RowOracle {
   }
 }
 
-/** The Java client applies no responses but the votes of a poll without a date. */
+/** The Java client applies no responses but the votes of a poll. */
 function pollFor({ content, hash }: TextEntry) {
   const poll = pollFormat.decode(content);
   return poll && hashOfPoll(poll) === hash ? poll : undefined;

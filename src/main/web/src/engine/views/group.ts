@@ -360,9 +360,9 @@ export class GroupView {
     if (op.op === 'add' && wasMember && op.role === 'member' && !isDemotion(state, op)) return [];
     const [seconds, isOn] = [timerIn(op), historyIn(op)];
     const settings: Content[] = [];
-    // For a new group, only enabled settings get a notice.
+    // A new group announces only a timer.
     if (seconds !== undefined && (seconds || op.op !== 'create')) settings.push({ type: 'timer', seconds });
-    if (isOn !== undefined && (isOn || op.op !== 'create')) settings.push({ type: 'history', isOn });
+    if (isOn !== undefined && op.op !== 'create') settings.push({ type: 'history', isOn });
     const line = this.lineOf(event, state);
     const lines = settings.map(content => ({ ...line, id: `${content.type}-${op.op_id}`, content }));
     return settings.length > 0 && this.keepsTitle(op) ? lines : [line, ...lines];

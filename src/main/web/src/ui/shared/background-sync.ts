@@ -61,8 +61,9 @@ export function watchUnsent({ unsent, me, connection }: Parley): () => void {
       if (hasUnsent.value && (isHidden.value || isStuck.value)) register();
     }),
     effect(() => {
-      mustStayOpen.value =
-        isDelayed.value && (!usable.value || answer.value === 'refused' || unsent.value?.isEncrypting === true);
+      // Online, a slow send needs no warning, unless it is not stored yet and would be lost with the tab.
+      const waitsForTab = connection.value.state !== 'live' && (!usable.value || answer.value === 'refused');
+      mustStayOpen.value = isDelayed.value && (waitsForTab || unsent.value?.isEncrypting === true);
     }),
   ];
   return () => stops.forEach(stop => stop());

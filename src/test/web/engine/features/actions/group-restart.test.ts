@@ -62,8 +62,8 @@ test('an admin’s offer counts, and the old events are out of Upcoming and clos
   await until(() => rowOf(mia, id)?.restart?.by.address === addressOf(coach), 'the offer');
 
   await eventually(async () => assert.deepEqual(await upcomingOf(mia), [next]));
-  const [{ party, isPartyChosen }] = (await events.upcoming()).value as [EventView];
-  assert.deepEqual([party, isPartyChosen], [['Leo'], false]);
+  const [{ party }] = (await events.upcoming()).value as [EventView];
+  assert.deepEqual(party, ['Leo']);
   await assert.rejects(events.answer(old.value!, old.value!.occurrences[0]!, 'yes'));
   const later = await reopened(mia);
   await until(() => rowOf(later, id)?.restart, 'the offer after a restart of the page');

@@ -3,7 +3,6 @@ import { after, test } from 'node:test';
 import { DAY } from 'engine/base/time';
 import type { Attendee, EventView } from 'engine/features/events/api';
 import { AUTHOR, decodeLink, encodeRsvp, eventFormat, withText } from 'engine/features/events/format';
-import { voteFor } from 'engine/features/polls/format';
 import { Database } from 'engine/store/database';
 import { VERSION } from 'engine/store/schema';
 import type { Parley, Person } from 'model';
@@ -154,34 +153,6 @@ test('a cancellation survives a crash, passes a mute, and outlasts its notice', 
   await until(() => phone.all.value.length === 0, 'the delete of the event');
 });
 
-test('a poll with a date is an event whose answers are votes, and a forwarded one begins without them', async () => {
-  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
-  const [atAda, atBen] = [await dialog(ada, ben), await dialog(ben, ada)];
-  await atAda.send(
-    eventFormat.encode({
-      ...TRAINING,
-      isPoll: true,
-      text: 'Regatta\n1. Ja\n2. Vielleicht\n3. Nein',
-    }),
-  );
-  const { events, view, first, all } = await eventAt(ben);
-
-  await events.answer(view, first, 'maybe');
-
-  await eventAt(ada, one => one.occurrences[0]!.answers.maybe.length);
-  const { kind, subKey, payload } = atAda.messages.value.at(-1)!.responses![0]!;
-  assert.deepEqual({ kind, subKey, payload }, voteFor([1]));
-  await atBen.forward(view.id, [await ben.people.dialog(addressOf(ben))]);
-  await idle(ben);
-  assert.deepEqual(
-    all.value.map(({ event, occurrences }) => [event.title, occurrences[0]!.ownChoices.get(AUTHOR)]),
-    [
-      ['Regatta', 'maybe'],
-      ['Regatta', undefined],
-    ],
-  );
-});
-
 test('a newcomer who can read an event also learns of a cancellation from while the history was off', async () => {
   const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
   const id = await ada.groups.create('group', 'Crew', [addressOf(ben)]);
@@ -270,7 +241,7 @@ test('a new title shows in previews, the search and the calendar, and keeps the 
   ]);
 
   const atAda = await eventAt(ada, ({ event }) => event.description);
-  await (await openGroup(ada, id)).respond(view.id, encodeRsvp(atAda.view.event, first, 'yes'));
+  await (await openGroup(ada, id)).respond(view.id, encodeRsvp(first, 'yes'));
   await eventAt(ada, one => !one.hasUnsent && one.occurrences[0]!.answers.yes.length === 2);
   assert.equal(previewIn(ada, id), '📅 Regatta');
   assert.match(
@@ -305,7 +276,6 @@ test('the app asks about each open date of the coming week, until each child has
 test('the group knows whom each member answers for, in all its events and on her next device', async () => {
   const { ada, ben, chat, events, view, first } = await plannedByBen(TRAINING);
   const [, second] = view.occurrences;
-  assert.equal(view.isPartyChosen, false);
   await events.answer(view, second!, 'yes');
   await events.setParty(view, ['Leo', 'Emma']);
   await Promise.all([events.answer(view, first, 'yes', 'Leo'), events.answer(view, first, 'no', 'Emma')]);

@@ -77,10 +77,8 @@ const move = (index: number, start: number, andFollowing = false): Answer =>
   encodeChange({ type: 'move', index, andFollowing, start, minutes: 60 });
 const relocate = (index: number, place: string): Answer =>
   encodeChange({ type: 'relocate', index, andFollowing: true, place });
-const rsvp = (index: number, choice: Choice | undefined): Answer =>
-  encodeRsvp(TRAINING, occurrencesOf(TRAINING)[index]!, choice);
-const rsvpFor = (name: string, choice?: Choice): Answer =>
-  encodeRsvp(TRAINING, { index: 0, start: FIRST }, choice, name);
+const rsvp = (index: number, choice: Choice | undefined): Answer => encodeRsvp(occurrencesOf(TRAINING)[index]!, choice);
+const rsvpFor = (name: string, choice?: Choice): Answer => encodeRsvp({ index: 0, start: FIRST }, choice, name);
 
 /** What Cem sees after these responses have arrived one by one. */
 function viewAfter(responses: readonly Change[], blocked?: string): Occurrence[] {

@@ -37,8 +37,8 @@ let admin: Admin;
 
 before(async () => {
   ada = await browser(privateNode);
-  const { leadsTo, members, founding } = await ada.joining.look(codeOf({ url: firstLink }));
-  assert.deepEqual([leadsTo, members], ['network', 0]);
+  const { leadsTo, members, isFirst } = await ada.joining.look(codeOf({ url: firstLink }));
+  assert.deepEqual([leadsTo, members, isFirst], ['network', 0, true]);
   await ada.joining.join(codeOf({ url: firstLink }), 'Ada', { founding: { name: 'Riverside' } });
   // The name survives a reload.
   await closeTabs(ada);
@@ -47,7 +47,6 @@ before(async () => {
   await connected(ada);
   await until(() => ada.links.poster(), 'the poster');
   admin = await ada.admin();
-  assert.equal(founding?.quota, ada.network.value?.settings.quota);
 });
 after(closeAll);
 

@@ -163,6 +163,18 @@ test('an admin learns beforehand that a replacement revokes the link by which th
   );
 });
 
+test('a replacement revokes the link by which the member joined, unless the admin keeps it', async () => {
+  const link = await ada.links.forNetwork({ uses: 100, days: 7 });
+  const [first, second] = [await newcomer('Jan', link), await newcomer('Jil', link)];
+  const isLive = async () => (await admin.lostAccount(addressOf(second))).hasLiveLink;
+
+  await admin.replace(addressOf(first), { withUsedLinks: false });
+  assert.equal(await isLive(), true);
+
+  await admin.replace(addressOf(second));
+  assert.equal(await isLive(), false);
+});
+
 test('a group shows nothing of a lock-out’s key that its owner has never used', async () => {
   const [lea, max] = [await member('Lea'), await member('Max')];
   const old = addressOf(lea);

@@ -119,19 +119,14 @@ final class ChatJson {
 
   private static JsonObject poll(Poll poll, Votes votes) {
     JsonArray options = new JsonArray();
-    for (int i = 0; i < poll.answers().size(); i++) {
+    for (int i = 0; i < poll.options().size(); i++) {
       JsonArray voters = array(votes.byOption().get(i), Address::toString);
       options.add(
           JsonObject.of(
-              "text", poll.answers().get(i), "voters", voters, "own", votes.own().contains(i)));
+              "text", poll.options().get(i), "voters", voters, "own", votes.own().contains(i)));
     }
-    JsonObject json =
-        JsonObject.of("question", poll.question(), "several", poll.several(), "options", options);
-    Poll.Event event = poll.event();
-    return event == null
-        ? json
-        : json.put("start_ts", event.start().toEpochMilli())
-            .put("minutes", event.length().toMinutes());
+    return JsonObject.of(
+        "question", poll.question(), "several", poll.several(), "options", options);
   }
 
   private static JsonObject putTargets(JsonObject json, Content change) {

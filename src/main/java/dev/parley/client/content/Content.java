@@ -211,15 +211,9 @@ public sealed interface Content {
       Poll poll = null;
       Item card = null;
       if (files.isEmpty()) {
-        // The order of precedence: a call, a poll with a date, an event, any other poll.
-        Optional<Item> call = items.callItem(fields.text());
-        Optional<Item> event = items.eventItem(fields.text());
-        poll =
-            items
-                .poll(fields.text())
-                .filter(one -> call.isEmpty() && (one.event() != null || event.isEmpty()))
-                .orElse(null);
-        card = poll != null ? null : call.or(() -> event).orElse(null);
+        // The order of precedence: a call, an event, a poll.
+        card = items.callItem(fields.text()).or(() -> items.eventItem(fields.text())).orElse(null);
+        poll = card == null ? items.poll(fields.text()).orElse(null) : null;
       }
       return Optional.of(
           new Text(

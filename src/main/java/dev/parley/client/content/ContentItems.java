@@ -9,7 +9,6 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -26,7 +25,6 @@ final class ContentItems {
   private static final int FORWARDED = 8;
   private static final int PREVIOUS = 10;
   private static final int POLL = 11;
-  private static final int EVENT = 12;
   private static final int VOTE = 13;
   private static final int RESPONSE = 14;
   private static final int KEYBOARD = 21;
@@ -35,7 +33,6 @@ final class ContentItems {
 
   private static final int MENTION_BYTES = 2 * Short.BYTES + Address.LENGTH;
   private static final int PREVIOUS_BYTES = Hash.LENGTH + Long.BYTES;
-  private static final int EVENT_BYTES = Long.BYTES + Integer.BYTES;
   private static final int VOTE_BYTES = Short.BYTES + Hash.LENGTH;
 
   private final List<Item> items;
@@ -78,7 +75,7 @@ final class ContentItems {
     return first(POLL, 1)
         .map(ByteBuffer::get)
         .filter(several -> several == 0 || several == 1)
-        .flatMap(several -> Poll.parse(text, several == 1, event().orElse(null)));
+        .flatMap(several -> Poll.parse(text, several == 1));
   }
 
   /// Returns item 15, if it makes this text an event.
@@ -90,13 +87,6 @@ final class ContentItems {
   Optional<Item> callItem(String text) {
     return first(TextFormat.CALL_ITEM)
         .filter(item -> !isForwarded() && TextFormat.isCall(text, item));
-  }
-
-  private Optional<Poll.Event> event() {
-    return first(EVENT, EVENT_BYTES)
-        .filter(in -> Poll.Event.fits(in.getLong(0), in.getInt(Long.BYTES)))
-        .map(in ->
-            new Poll.Event(Instant.ofEpochMilli(in.getLong()), Duration.ofMinutes(in.getInt())));
   }
 
   /// Parses a response. The short form of a vote takes precedence.
@@ -272,14 +262,6 @@ final class ContentItems {
 
   void addPoll(Poll poll) {
     add(POLL, ByteBuffer.allocate(1).put((byte) (poll.several() ? 1 : 0)));
-    Poll.Event event = poll.event();
-    if (event != null) {
-      add(
-          EVENT,
-          ByteBuffer.allocate(EVENT_BYTES)
-              .putLong(event.start().toEpochMilli())
-              .putInt((int) event.length().toMinutes()));
-    }
   }
 
   ContentItems addResponse(Content.Response response) {

@@ -4,11 +4,8 @@ import dev.parley.base.MalformedException;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.clock.Hlc;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -29,14 +26,11 @@ public final class Poll {
 
   private static final byte[] DOMAIN = "parley/poll/1\0".getBytes(StandardCharsets.US_ASCII);
 
-  private static final List<String> EVENT_ANSWERS = List.of("Yes", "Maybe", "No");
-
   private final String question;
   private final List<String> options;
   private final boolean several;
-  private final @Nullable Event event;
 
-  Poll(String question, List<String> options, boolean several, @Nullable Event event) {
+  Poll(String question, List<String> options, boolean several) {
     this.options = List.copyOf(options);
     if (!fits(question, options)) {
       throw new MalformedException(
@@ -46,85 +40,18 @@ public final class Poll {
               MAX_OPTIONS,
               MAX_LINE_BYTES));
     }
-    if (event != null && !mayBeEvent(options, several)) {
-      throw new MalformedException("an event has three options, of which a vote chooses one");
-    }
     this.question = question;
     this.several = several;
-    this.event = event;
-  }
-
-  /// The time of an event.
-  public static final class Event {
-
-    private static final long MAX_MINUTES = 525_600;
-
-    private final Instant start;
-    private final Duration length;
-
-    Event(Instant start, Duration length) {
-      if (start.isBefore(Instant.EPOCH)
-          || start.isAfter(Instant.ofEpochMilli(Hlc.MAX_PHYSICAL_MS))) {
-        throw new MalformedException("start", "must be in the years 1970 to 6428");
-      }
-      if (!length.equals(Duration.ofMinutes(length.toMinutes())) || !fits(0, length.toMinutes())) {
-        throw new MalformedException("length", "must be whole minutes, and at most a year");
-      }
-      this.start = Instant.ofEpochMilli(start.toEpochMilli());
-      this.length = length;
-    }
-
-    static boolean fits(long startMs, long minutes) {
-      return startMs >= 0
-          && startMs <= Hlc.MAX_PHYSICAL_MS
-          && minutes >= 0
-          && minutes <= MAX_MINUTES;
-    }
-
-    public Instant start() {
-      return start;
-    }
-
-    /// Returns the duration in whole minutes, up to a year; zero if the event has no end.
-    public Duration length() {
-      return length;
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Event that && start.equals(that.start) && length.equals(that.length);
-    }
-
-    @Override
-    public int hashCode() {
-      return Objects.hash(start, length);
-    }
-
-    @Override
-    public String toString() {
-      return "Event" + Arrays.asList(start, length);
-    }
   }
 
   /// Creates a poll in which a vote chooses one option. Throws [MalformedException] if it is
   /// invalid.
   public static Poll of(String question, List<String> options) {
-    return new Poll(question, options, false, null);
-  }
-
-  /// Creates an event, to which people answer yes, maybe or no.
-  public static Poll ofEvent(String title, Instant start, Duration length) {
-    return new Poll(title, EVENT_ANSWERS, false, new Event(start, length));
+    return new Poll(question, options, false);
   }
 
   public Poll withSeveral(boolean mayChooseSeveral) {
-    return new Poll(question, options, mayChooseSeveral, event);
-  }
-
-  /// Returns the options to show. Those of an event are yes, maybe and no, whatever its author
-  /// wrote.
-  public List<String> answers() {
-    return event == null ? options : EVENT_ANSWERS;
+    return new Poll(question, options, mayChooseSeveral);
   }
 
   /// Returns whether a vote may choose exactly these option indexes.
@@ -137,17 +64,10 @@ public final class Poll {
   public Hash hash() {
     byte[] words = text().getBytes(StandardCharsets.UTF_8);
     ByteBuffer input =
-        ByteBuffer.allocate(DOMAIN.length + 1 + Long.BYTES + Integer.BYTES + words.length)
-            .put(DOMAIN);
-    if (event == null) {
-      input.put((byte) (several ? 1 : 0));
-    } else {
-      input
-          .put((byte) 2)
-          .putLong(event.start().toEpochMilli())
-          .putInt((int) event.length().toMinutes());
-    }
-    input.put(words);
+        ByteBuffer.allocate(DOMAIN.length + 1 + words.length)
+            .put(DOMAIN)
+            .put((byte) (several ? 1 : 0))
+            .put(words);
     return Hash.of(Blake3.hash(input.array(), 0, input.position()));
   }
 
@@ -161,9 +81,7 @@ public final class Poll {
   }
 
   /// Parses a poll from the lines of a text; empty if they are not a valid poll.
-  ///
-  /// @param event the event's time, which is dropped if the poll cannot be an event
-  static Optional<Poll> parse(String text, boolean several, @Nullable Event event) {
+  static Optional<Poll> parse(String text, boolean several) {
     String[] lines = text.split("\n", MAX_OPTIONS + 2);
     List<String> options = new ArrayList<>();
     for (int i = 1; i < lines.length; i++) {
@@ -171,17 +89,12 @@ public final class Poll {
       options.add(lines[i].startsWith(number) ? lines[i].substring(number.length()) : "");
     }
     return fits(lines[0], options)
-        ? Optional.of(
-            new Poll(lines[0], options, several, mayBeEvent(options, several) ? event : null))
+        ? Optional.of(new Poll(lines[0], options, several))
         : Optional.empty();
   }
 
   private static String numberOf(int option) {
     return (option + 1) + ". ";
-  }
-
-  private static boolean mayBeEvent(List<String> options, boolean several) {
-    return options.size() == EVENT_ANSWERS.size() && !several;
   }
 
   private static boolean fits(String question, List<String> options) {
@@ -202,7 +115,7 @@ public final class Poll {
     return question;
   }
 
-  /// Returns the 2 to 12 options as the author wrote them; show the [#answers].
+  /// Returns the 2 to 12 options.
   public List<String> options() {
     return options;
   }
@@ -212,27 +125,21 @@ public final class Poll {
     return several;
   }
 
-  /// Returns the time of the event, if this poll is one.
-  public @Nullable Event event() {
-    return event;
-  }
-
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof Poll that
         && question.equals(that.question)
         && options.equals(that.options)
-        && several == that.several
-        && Objects.equals(event, that.event);
+        && several == that.several;
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(question, options, several, event);
+    return Objects.hash(question, options, several);
   }
 
   @Override
   public String toString() {
-    return "Poll" + Arrays.asList(question, options, several, event);
+    return "Poll" + Arrays.asList(question, options, several);
   }
 }

@@ -1,6 +1,7 @@
 package dev.parley.client.content;
 
 import dev.parley.client.content.IdentityBlob.Item;
+import dev.parley.protocol.clock.Hlc;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
@@ -12,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 public enum TextFormat {
   PLAIN,
   POLL,
-  /// An event with item 15, or a poll with a date.
   EVENT,
   /// An invitation to a call.
   CALL;
@@ -27,6 +27,7 @@ public enum TextFormat {
   private static final int MAX_LINE_BYTES = 600;
   private static final int MAX_PLACE_BYTES = 204;
   private static final int MAX_DESCRIPTION_BYTES = 3_000;
+  private static final int MAX_MINUTES = 525_600;
   private static final int MAX_OCCURRENCES = 53;
   private static final int EVENT_HEAD_BYTES = Long.BYTES + Integer.BYTES + 1;
   private static final Pattern ZONE = Pattern.compile("[A-Za-z][\\w+/-]{0,63}");
@@ -39,9 +40,8 @@ public enum TextFormat {
   private static final Pattern NODE = Pattern.compile("[A-Za-z0-9]+");
 
   public static TextFormat of(Content.Text text) {
-    Poll poll = text.poll();
-    if (poll != null) {
-      return poll.event() == null ? POLL : EVENT;
+    if (text.poll() != null) {
+      return POLL;
     }
     Item item = text.card();
     if (item == null) {
@@ -59,11 +59,16 @@ public enum TextFormat {
   static boolean isEvent(String text, Item item) {
     ByteBuffer in = ByteBuffer.wrap(item.value().view());
     Matcher parts = EVENT_TEXT.matcher(text);
-    if (in.remaining() < EVENT_HEAD_BYTES || !Poll.Event.fits(in.getLong(), in.getInt())) {
+    if (in.remaining() < EVENT_HEAD_BYTES) {
       return false;
     }
+    long startMs = in.getLong();
+    long minutes = Integer.toUnsignedLong(in.getInt());
     int count = Byte.toUnsignedInt(in.get());
-    return count >= 1
+    return startMs >= 0
+        && startMs <= Hlc.MAX_PHYSICAL_MS
+        && minutes <= MAX_MINUTES
+        && count >= 1
         && count <= MAX_OCCURRENCES
         && ZONE.matcher(StandardCharsets.US_ASCII.decode(in)).matches()
         && parts.matches()

@@ -30,8 +30,6 @@ export interface EventView {
   readonly mayAnswer: boolean;
   /** Whom the user answers for in this chat. */
   readonly party: Party;
-  /** False in a group until the user has said so there. `party` is then a guess. */
-  readonly isPartyChosen: boolean;
   /** Whether the user may move and cancel the event, and remind people of it. */
   readonly isOrganizer: boolean;
 }

@@ -37,8 +37,6 @@ export interface NewEvent extends Schedule {
 export interface CalendarEvent extends NewEvent {
   /** The text of the message, which clients without this feature show. */
   readonly text: string;
-  /** Whether the event is encoded as a poll with a date, as the Java client writes it. */
-  readonly isPoll?: true;
 }
 
 export const CHOICES = ['yes', 'maybe', 'no'] as const;
@@ -97,9 +95,8 @@ export interface EventLink {
   readonly index: number;
 }
 
-const Item = { poll: 11, pollDate: 12, event: 15, link: 16 } as const;
+const Item = { event: 15, link: 16 } as const;
 const Kind = {
-  vote: 0,
   rsvp: 1,
   move: 2,
   cancel: 3,
@@ -125,7 +122,6 @@ const LINK_BYTES = 65;
 const OPEN_END_MS = 3 * HOUR;
 
 const EVENT_TEXT = /^📅 ([^\n]+)\n([^\n]+)(?:\n([^\n]+))?$/;
-const POLL_TEXT = /^([^\n]+)\n1\. ([^\n]+)\n2\. ([^\n]+)\n3\. ([^\n]+)$/;
 const ZONE = /^[A-Za-z][\w+/-]{0,63}$/;
 
 /** @param when the schedule in words, for clients that show only the text */
@@ -159,16 +155,16 @@ const encodePeriod = ({ start, minutes }: Period): Uint8Array => concat(uint(sta
 
 const fits = (text: string, bytes: number): boolean => utf8(text).length <= bytes;
 
-/** Returns the lines that a pattern captures; none if it does not match, or a line is too long. */
-function linesOf(text: string, pattern: RegExp): string[] {
-  const lines = pattern.exec(text)?.slice(1).filter(Boolean) ?? [];
+/** Returns the title, the time and the place; none if they are malformed or too long. */
+function linesOf(text: string): string[] {
+  const lines = EVENT_TEXT.exec(text)?.slice(1).filter(Boolean) ?? [];
   return lines.every(line => fits(line, MAX_LINE_BYTES)) ? lines : [];
 }
 
 function decodeEvent(text: string, control: Uint8Array): CalendarEvent | undefined {
   const [value] = findItems(control, Item.event, 1);
   const [head = '', description = ''] = text.split(/\n\n(.+)/s);
-  const [title, , place = ''] = linesOf(head, EVENT_TEXT);
+  const [title, , place = ''] = linesOf(head);
   if (!value || !title || !fits(place, MAX_PLACE_BYTES) || !fits(description, MAX_DESCRIPTION_BYTES)) return undefined;
   const fields = parse(value, reader => ({
     ...readPeriod(reader),
@@ -179,27 +175,13 @@ function decodeEvent(text: string, control: Uint8Array): CalendarEvent | undefin
   return { ...fields, title, place, text, ...(description && { description }) };
 }
 
-function decodeDatedPoll(text: string, control: Uint8Array): CalendarEvent | undefined {
-  const value = findItem(control, Item.pollDate, 12);
-  const [title] = linesOf(text, POLL_TEXT);
-  if (!value || !title || findItem(control, Item.poll, 1)?.[0] !== 0) return undefined;
-  const period = parse(value, readPeriod);
-  return period && { ...period, title, place: '', count: 1, zone: 'UTC', text, isPoll: true };
-}
-
 const encodeItems = (event: CalendarEvent): Uint8Array =>
-  event.isPoll
-    ? concat(encodeItem(Item.poll, uint(0, 1)), encodeItem(Item.pollDate, encodePeriod(event)))
-    : encodeItem(Item.event, concat(encodePeriod(event), uint(event.count, 1), utf8(event.zone)));
+  encodeItem(Item.event, concat(encodePeriod(event), uint(event.count, 1), utf8(event.zone)));
 
 export const hashOfEvent = (event: CalendarEvent): string =>
-  hex(
-    event.isPoll
-      ? hash('parley/poll/1', uint(2, 1), encodePeriod(event), utf8(event.text))
-      : hash('parley/event/1', encodeItems(event), utf8(event.text)),
-  );
+  hex(hash('parley/event/1', encodeItems(event), utf8(event.text)));
 
-/** One bit for each choice, as in a vote. */
+/** One bit for each choice. */
 const maskOf = (choice: Choice | undefined): number => (choice ? 1 << CHOICES.indexOf(choice) : 0);
 
 function readAnswer(reader: Reader, text: string): Pick<Rsvp, 'choice' | 'names'> {
@@ -225,14 +207,10 @@ function encodeAnswer(choice: Choice | undefined, names: Party, subKey: Uint8Arr
 
 /** @param name one of a party that has others in it; undefined if the user answers only for herself */
 export function encodeRsvp(
-  event: CalendarEvent,
   { index, start }: Pick<Rsvp, 'index' | 'start'>,
   choice: Choice | undefined,
   name?: string,
 ): Answer {
-  // The author of a dated poll may count only votes.
-  if (event.isPoll && start === event.start && name === undefined)
-    return { kind: Kind.vote, subKey: '', payload: hex(uint(maskOf(choice), 2)) };
   const tag = name === undefined ? NOTHING : hash('parley/name/1', utf8(normalizedName(name))).slice(0, TAG_BYTES);
   return encodeAnswer(choice, [name ?? AUTHOR], concat(uint(index, 1), tag), uint(start, 8));
 }
@@ -240,8 +218,7 @@ export function encodeRsvp(
 export const encodeParty = (party: Party): Answer => encodeAnswer(undefined, party, NOTHING, NOTHING);
 
 /** Whether a response that an event accepts names its author's whole party: a statement, or an answer without a tag. */
-export const namesParty = ({ kind, subKey }: Answer): boolean =>
-  kind === Kind.vote || (kind === Kind.rsvp && unhex(subKey).length <= 1);
+export const namesParty = ({ kind, subKey }: Answer): boolean => kind === Kind.rsvp && unhex(subKey).length <= 1;
 
 function payloadOf(change: EventChange): Uint8Array {
   switch (change.type) {
@@ -285,8 +262,6 @@ export function decodeResponse(
   const readScope = (key: Reader): Scope => ({ index: readIndex(key), andFollowing: readFlag(key) });
   const read = (key: Reader, value: Reader): EventResponse | undefined => {
     switch (kind) {
-      case Kind.vote:
-        return event.isPoll && { type: 'rsvp', index: 0, ...readAnswer(value, text), start: event.start };
       case Kind.rsvp: {
         const answer = readAnswer(value, text);
         if (key.left === 0) return answer.choice ? undefined : { type: 'party', names: answer.names };
@@ -306,7 +281,7 @@ export function decodeResponse(
       case Kind.title:
         return text && !text.includes('\n') ? { type: 'title', text } : undefined;
       case Kind.description:
-        return event.isPoll ? undefined : { type: 'description', text };
+        return { type: 'description', text };
       default:
         return undefined;
     }
@@ -322,7 +297,6 @@ export const editTypeOf = ({ kind }: Answer): EventEdit['type'] => (kind === Kin
 
 function withEdit(event: CalendarEvent, edit: Answer): CalendarEvent {
   const { text = '' } = edit;
-  if (event.isPoll) return { ...event, title: text, text: text + event.text.slice(event.title.length) };
   const [, when = ''] = event.text.split('\n');
   return withText({ ...event, [editTypeOf(edit)]: text }, when);
 }
@@ -347,8 +321,7 @@ const CHANGE = { name: 'eventChange', isAmendment: true } as const;
 export const eventFormat: TextFormat<CalendarEvent> = {
   decode({ text, extensions, files }) {
     if (!extensions || files?.length) return undefined;
-    const control = unbase64(extensions);
-    return decodeDatedPoll(text, control) ?? decodeEvent(text, control);
+    return decodeEvent(text, unbase64(extensions));
   },
   encode: event => ({ text: event.text, extensions: base64(encodeItems(event)) }),
   preview: ({ title }) => `📅 ${title}`,

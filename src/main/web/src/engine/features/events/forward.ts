@@ -15,9 +15,8 @@ export function copyOf(source: CalendarEvent, all: readonly Occurrence[], now: T
   const first = open[0] ?? nextOf(all, now);
   const last = open.at(-1) ?? first;
   const dates = all.slice(first.index, last.index + 1);
-  const { isPoll: _, ...fields } = source;
   const { start, minutes, place } = first;
-  const event = withText({ ...fields, start, minutes, place, count: dates.length }, describe(first, last));
+  const event = withText({ ...source, start, minutes, place, count: dates.length }, describe(first, last));
   const hash = hashOfEvent(event);
   return {
     ...eventFormat.encode(event),

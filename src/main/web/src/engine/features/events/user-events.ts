@@ -106,7 +106,7 @@ export class UserEvents implements Events {
     return new Map(all.sort((a, b) => a.time - b.time).map(one => [one.author, one]));
   });
   /** Keeps its object identity while it is unchanged, so that the answers of others recompute only their own event. */
-  private readonly ownPartyIn = computedFor<Pick<EventView, 'party' | 'isPartyChosen'>>((id, old) => {
+  private readonly ownPartyIn = computedFor<Party>((id, old) => {
     const { session, conversationOf } = this.context;
     const ownIn = (chat: ChatId): Stated | undefined => this.statedInChat(chat).value.get(session.self);
     const here = ownIn(id);
@@ -114,8 +114,7 @@ export class UserEvents implements Events {
       ? undefined
       : this.tables.chat.all().find(one => one.moves && conversationOf(one.id).restart?.to === id);
     const { party = [AUTHOR] } = here ?? (before && ownIn(before.id)) ?? {};
-    const own = { party, isPartyChosen: here !== undefined || conversationOf(id).peer !== undefined };
-    return old && JSON.stringify(own) === JSON.stringify(old) ? old : own;
+    return old && JSON.stringify(party) === JSON.stringify(old) ? old : party;
   });
   private readonly unfinished = computed(() => {
     const { isAccepted } = this.context;
@@ -277,7 +276,7 @@ export class UserEvents implements Events {
       isSent,
       hasUnsent: !isSent || this.hasUnsentResponse(message.id).value,
       mayAnswer: isActive && mayRespond(facts, facts.self, NOW),
-      ...this.ownPartyIn(chatId).value,
+      party: this.ownPartyIn(chatId).value,
       isOrganizer: isActive && (!isSent || mayAmend(facts, { author: facts.self, hlc: NOW }, message)),
     };
   }
@@ -344,8 +343,8 @@ export class UserEvents implements Events {
     const isAlone = othersIn(people).length === 0;
     // Each event gets the party, so that it outlasts the one in which the user has stated it.
     const stated = this.statedInEvent(view.id).value.find(({ author }) => author === this.context.session.self);
-    const restates = !isAlone && view.isSent && view.isPartyChosen && !stated;
-    const rsvp = encodeRsvp(view.event, occurrence, choice, isAlone ? undefined : name);
+    const restates = !isAlone && view.isSent && !stated;
+    const rsvp = encodeRsvp(occurrence, choice, isAlone ? undefined : name);
     await this.enqueue([...(restates ? [encodeParty(view.party)] : []), rsvp].map(one => this.responseTo(view, one)));
   }
 
@@ -355,7 +354,7 @@ export class UserEvents implements Events {
     const withdrawalsFrom = (other: EventView, date: Occurrence): Outgoing[] =>
       [...date.ownChoices.keys()]
         .filter(name => !isOver(date, now) && !isInParty(party, name))
-        .map(name => this.responseTo(other, encodeRsvp(other.event, date, undefined, name)));
+        .map(name => this.responseTo(other, encodeRsvp(date, undefined, name)));
     const withdrawals = this.unfinished.value
       .filter(({ chat }) => chat.id === view.chat.id)
       .flatMap(other => other.occurrences.flatMap(date => withdrawalsFrom(other, date)));

@@ -181,18 +181,11 @@ export class AdminActions implements Admin {
     });
   }
 
-  /** Applies the first admin's choices, and creates the poster. Each step is idempotent, so a failed run is repeated. */
+  /** Applies the first admin's name for the network, and creates the poster. Each step is idempotent, so a failed run is repeated. */
   async completeFounding(): Promise<boolean> {
     const { network } = this.session.store.tables;
     const { founding, roster } = network.at('current').peek() ?? {};
-    const { name, retention } = founding ?? {};
-    const { messageDays, fileDays } = roster?.settings ?? {};
-    if (name && clean(name) !== roster?.name) await this.rename(name);
-    if (retention && (retention.messageDays !== messageDays || retention.fileDays !== fileDays)) {
-      await this.configure(retention);
-      // The founder needs no warning about a retention that she has just chosen.
-      await this.parts.network.dismissNotice();
-    }
+    if (founding?.name && clean(founding.name) !== roster?.name) await this.rename(founding.name);
     await new LinkActions(this.parts).forPoster();
     await network.change('current', old => ({ ...old, founding: undefined }));
     return true;
@@ -383,13 +376,13 @@ export class AdminActions implements Admin {
   }
 
   /** Replaces a lost account. The lost key stays in its groups, so that their admins can substitute the new one. */
-  replace(person: Address, { remove = [], undoSince, confirmed }: ReplaceOptions = {}): Promise<Link> {
+  replace(person: Address, options: ReplaceOptions = {}): Promise<Link> {
+    const { remove = [], withUsedLinks = true, undoSince, confirmed } = options;
     return this.write(async () => {
       const { session, roster } = this;
       await this.requireNotSenior(person);
       const { returnsAsAdmin } = await describeLost(this.parts, person);
-      // Revoke the invite link by which the lost device joined, since that device still has it.
-      await this.revokeAll((await this.findLeftovers(person)).usedLinks, confirmed);
+      await this.revokeAll(withUsedLinks ? (await this.findLeftovers(person)).usedLinks : [], confirmed);
       // Repeat, since the thief of an admin's key can replace it again meanwhile.
       for (let round = 0; round < MAX_ROUNDS; round++) {
         const { followers } = await describeLost(this.parts, person);

@@ -1,7 +1,7 @@
 /** Previews an invite link, and joins through it. */
 import type { ReadonlySignal } from '@preact/signals';
 import { type Address, type ChatId, type LinkEnd, type Parley, type Person, Refusal } from '../../../model';
-import type { JoinOptions, LinkPreview, FoundingLimits } from '../../../network';
+import type { JoinOptions, LinkPreview } from '../../../network';
 import { hex, unhex } from '../../base/bytes';
 import { activeUser, reportIfUnexpected, required, tolerate } from '../../base/errors';
 import { nameDigest, nameOf } from '../../protocol/identity';
@@ -14,7 +14,7 @@ import { wasOwn } from '../../store/persons';
 import { Groups } from '../../sync/groups';
 import type { NetworkState } from '../../sync/network';
 import { requirePinned } from '../../sync/network';
-import { Api, ApiError, hasCode, type NodeInfo } from '../../sync/node/api';
+import { Api, ApiError, hasCode } from '../../sync/node/api';
 import { isWaiting, problemOf } from '../../sync/node/problems';
 import type { Siblings } from '../../sync/node/siblings';
 import { identityOf, type People } from '../../sync/people';
@@ -40,15 +40,6 @@ const ENDS: readonly LinkEnd[] = [
 
 const hasEnded = (e: unknown): e is ApiError => hasCode(e, 'invitation_ended');
 const isUnknown = (e: unknown): boolean => hasCode(e, 'not_invited');
-
-/** The protocol's default. A node tells the actual quota only to members. */
-const DEFAULT_QUOTA = 1e9;
-
-/** A node reports the effective file retention, in which "the same as for messages" is resolved. */
-const foundingOf = ({ message_days: messageDays = 0, file_days: fileDays = 0 }: NodeInfo): FoundingLimits => ({
-  retention: { messageDays, fileDays: fileDays === messageDays ? 0 : fileDays },
-  quota: DEFAULT_QUOTA,
-});
 
 /**
  * Checks the signed ops before the old key is discarded, since a node could call any member removed or replaced.
@@ -114,7 +105,7 @@ export class Joiner {
         ...(group && { chat: group.chat_id }),
         ...(group && networkName !== undefined && { network: networkName }),
         ...(maker && { inviter: maker }),
-        ...(ofNetwork === 'network' && to.members === 0 && { founding: foundingOf(await api.node(true)) }),
+        ...(ofNetwork === 'network' && to.members === 0 && { isFirst: true }),
         joined: isBack || (known !== undefined && !to.for_nodes),
         ...(replaces && { replaces: await this.personOf({ address: replaces, ...(identity && { identity }) }) }),
         ...(!isBack && this.isOwnKey(replaces) && { replacesAccount: true }),

@@ -35,12 +35,10 @@ export function EventCard({ context, message, event, title, isTabbable }: Props)
   const tabIndex = isTabbable ? 0 : -1;
   return (
     <div class="event-card" role="group" aria-label={event.title}>
+      {title}
       <div>
         {first !== next && <WhenAndWhere occurrence={first} />}
         <WhenAndWhere occurrence={next} isNext={first !== next} mapTabIndex={tabIndex} />
-      </div>
-      <div>
-        {title}
         {event.count > 1 && last && <small>{weeklyUntil(last.start)}</small>}
       </div>
       {event.description && (
@@ -56,7 +54,7 @@ export function EventCard({ context, message, event, title, isTabbable }: Props)
         tabIndex={tabIndex}
       />
       <Button
-        look="soft"
+        look="link"
         tabIndex={tabIndex}
         aria-haspopup="dialog"
         onClick={() => showDetails(chat.id, message.id, next.index)}
@@ -106,7 +104,7 @@ export function LinkCard({ link: { chat, event, index }, text, isTabbable }: Lin
           <RsvpButtons events={events} view={view} occurrence={occurrence} tabIndex={tabIndex} />
         </div>
       )}
-      <Button look="soft" tabIndex={tabIndex} aria-haspopup="dialog" onClick={() => showDetails(chat, event, index)}>
+      <Button look="link" tabIndex={tabIndex} aria-haspopup="dialog" onClick={() => showDetails(chat, event, index)}>
         {t('event.viewDate')}
       </Button>
     </div>

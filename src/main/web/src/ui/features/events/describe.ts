@@ -17,10 +17,10 @@ export const localTime = (schedule: Schedule): string => format(schedule);
 
 const timeWithZone = (schedule: Schedule): string => format(schedule, 'short');
 
-/** Whether the user's clock differs from that of an event's time zone. A poll with a date has none. */
-function isInOtherZone({ zone, isPoll }: CalendarEvent, { start }: Schedule): boolean {
+/** Whether the user's clock differs from that of an event's time zone. */
+function isInOtherZone({ zone }: CalendarEvent, { start }: Schedule): boolean {
   try {
-    return !isPoll && new Date(start).toLocaleString('en', { timeZone: zone }) !== new Date(start).toLocaleString('en');
+    return new Date(start).toLocaleString('en', { timeZone: zone }) !== new Date(start).toLocaleString('en');
   } catch (e) {
     if (e instanceof RangeError) return true;
     throw e;

@@ -210,9 +210,7 @@ export function EditForm({ events, view, occurrence, onClose }: ChangeProps): JS
             {resetsAnswers && <small class="centered">{t('event.move.resets')}</small>}
           </>
         )}
-        {!event.isPoll && (
-          <DescriptionField value={values.description} onInput={value => change({ description: value })} />
-        )}
+        <DescriptionField value={values.description} onInput={value => change({ description: value })} />
         {edits.length > 0 && event.count > 1 && <small class="centered">{t('event.edit.text')}</small>}
       </Form>
     </Sheet>

@@ -15,14 +15,10 @@ import { useEvents } from './use-events';
 /** All names and their line breaks must fit into an answer's text, and a UTF-16 code unit takes at most three bytes. */
 const MAX_NAME_LENGTH = Math.floor((MAX_LINE_BYTES / MAX_OTHERS - 1) / 3);
 
-interface Props extends ChangeProps {
-  onSaved?: (party: Party) => Promise<void>;
-}
-
 const listOf = (names: readonly string[]): string => new Intl.ListFormat(language.value).format(names);
 
 /** Asks whom the user answers for in a chat. It is no `form`, since Enter would choose whether she counts herself. */
-export function PartyForm({ events, view, onSaved, onClose }: Props): JSX.Element {
+export function PartyForm({ events, view, onClose }: ChangeProps): JSX.Element {
   const me = useParley().me.value?.address;
   const { result: parties = new Map<never, never>() } = useEvents(all => all.parties(view.chat.id));
   const [typed, setTyped] = useState(othersIn(view.party));
@@ -35,7 +31,6 @@ export function PartyForm({ events, view, onSaved, onClose }: Props): JSX.Elemen
   const choice = (label: string, party: Party): JSX.Element => {
     const save = async (): Promise<void> => {
       await events.setParty(view, party);
-      await onSaved?.(party);
       onClose();
     };
     return (
@@ -60,12 +55,10 @@ export function PartyForm({ events, view, onSaved, onClose }: Props): JSX.Elemen
           </div>
         ))}
         <ErrorMessage of={problem} />
-        {choice(names.length > 0 ? listOf([t('event.party.me'), ...names]) : t('event.party.onlyMe'), [
-          AUTHOR,
-          ...names,
-        ])}
+        {names.length === 0 && othersIn(view.party).length > 0 && choice(t('event.party.onlyMe'), [AUTHOR])}
+        {names.length > 0 && choice(listOf([t('event.party.me'), ...names]), [AUTHOR, ...names])}
         {names.length > 0 && choice(t('event.party.only', { names: listOf(names) }), names)}
-        {view.isPartyChosen && view.party.some(name => !isInParty(smallest, name)) && (
+        {view.party.some(name => !isInParty(smallest, name)) && (
           <small class="centered">{t('event.party.withdraws')}</small>
         )}
       </div>

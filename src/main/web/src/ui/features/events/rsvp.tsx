@@ -2,36 +2,25 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { type Choices, choicesFor } from '../../../engine/features/events/answers';
-import { AUTHOR, type Choice, CHOICES, type Party } from '../../../engine/features/events/format';
+import { AUTHOR, type Choice, CHOICES } from '../../../engine/features/events/format';
 import { isOver, type Occurrence } from '../../../engine/features/events/occurrences';
 import { clean } from '../../../engine/protocol/names';
-import { present } from '../../components/modal';
 import { showToast } from '../../components/toast';
 import { describeProblem } from '../../shared/descriptions';
 import { currentTime } from '../../shared/environment';
 import { problemOf } from '../../shared/errors';
 import { locale, t } from '../../shared/texts';
 import type { Selection } from './forms';
-import { PartyForm } from './party-form';
 
 /** Resolves to whether the answer is stored. */
 type Answerer = (name: string, choice: Choice | undefined) => Promise<boolean>;
 
-/** Returns the choices for the user's party, and a function that makes one. The first asks who that party is. */
+/** Returns the choices for the user's party, and a function that makes one. */
 export function useChoices(occurrence: Occurrence, selection: Selection | undefined): [Choices, Answerer] {
   // The optimistic choices, since a second tap may come before the first answer is stored.
   const [pending, setPending] = useState<readonly (readonly [string, Choice | undefined])[]>([]);
   const answer: Answerer = async (name, choice) => {
     const { events, view } = selection!;
-    if (!view.isPartyChosen) {
-      // A tap on one person's line is for that person, and any other for everybody.
-      const isForOne = view.party.length > 1;
-      const answerFor = async (party: Party): Promise<void> => {
-        for (const one of party) if (!isForOne || one === name) await events.answer(view, occurrence, choice, one);
-      };
-      present(close => <PartyForm {...selection!} onSaved={answerFor} onClose={close} />);
-      return false;
-    }
     const entry = [name, choice] as const;
     setPending(all => [...all, entry]);
     try {

@@ -49,6 +49,7 @@ function ReplaceAccount({
   const lost = chosen ?? (own && earlier.length === 0 ? person : undefined);
   const { value, problem } = useLoad(() => admin.lostAccount((chosen ?? person).address), [chosen]);
   const [remove, setRemove] = useState<readonly Address[]>([]);
+  const [withUsedLinks, setWithUsedLinks] = useState(true);
   const [undoes, setUndoes] = useState(false);
   const [day, setDay] = useState(todayValue);
   const undoSince = undoes && value?.wasAdmin ? new Date(`${day}T00:00`).getTime() : undefined;
@@ -62,7 +63,7 @@ function ReplaceAccount({
 
   const replace = async (): Promise<void> => {
     const shown = remove.filter(one => value!.invitees.some(({ person }) => person.address === one));
-    const replacing = admin.replace(lost!.address, { remove: shown, undoSince, confirmed });
+    const replacing = admin.replace(lost!.address, { remove: shown, withUsedLinks, undoSince, confirmed });
     await attempt(replacing).finally(markChanged);
     const url = (await replacing).url!;
     present(close => (
@@ -111,7 +112,16 @@ function ReplaceAccount({
         <small>{t('replace.followers', { names: someNames(value.followers) })}</small>
       )}
       {lost && value?.returnsAsAdmin && <Strip icon="shield">{t('replace.admin', { name })}</Strip>}
-      {lost && value?.hasLiveLink && <Strip icon="link">{t('replace.usedLink', { name })}</Strip>}
+      {lost && value?.hasLiveLink && (
+        <Card>
+          <CheckRow
+            label={t('remove.usedLink')}
+            detail={t('replace.usedLink')}
+            checked={withUsedLinks}
+            onChange={setWithUsedLinks}
+          />
+        </Card>
+      )}
       {lost && value?.wasAdmin && (
         <Card hint={t('replace.undo.hint')}>
           <CheckRow label={t('replace.undo')} checked={undoes} onChange={setUndoes} />

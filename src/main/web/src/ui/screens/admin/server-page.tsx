@@ -2,7 +2,6 @@ import type { JSX } from 'preact';
 import type { Operator } from '../../../operator';
 import { Invitations } from './invitations';
 import { NetworkNodes } from './nodes';
-import { Mesh } from './server/mesh';
 import { Problems, Survival } from './server/problems';
 import { Tools } from './server/tools';
 import { StorageByPerson } from './storage';
@@ -23,7 +22,6 @@ export function ServerPage({ controls, ...summary }: SummaryProps & { controls: 
       </div>
       <div class="stack">
         <StorageByPerson network={network} />
-        {state && <Mesh state={state} />}
         {state && <Tools controls={controls} state={state} />}
       </div>
     </div>

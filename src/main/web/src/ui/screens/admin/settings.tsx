@@ -6,7 +6,7 @@ import { Icon } from '../../components/icon';
 import { present } from '../../components/modal';
 import { Row } from '../../components/row';
 import { chatText, t } from '../../shared/operator-texts';
-import { describeDays, LimitRow, RetentionRows, unlimitedLast } from '../../widgets/club/limit-rows';
+import { describeDays, LimitRow, RetentionRows, unlimitedLast } from './limit-rows';
 import { change, showError } from './changes';
 import { BoardCard } from './server/board';
 import { bytes } from './server/figures';

@@ -33,7 +33,7 @@ export function StorageByPerson({ network }: { network: Network }): JSX.Element 
           picture={<PersonFlag person={person} size={36} />}
           label={<Name person={person} />}
           detail={
-            isNearlyFull(stored, quota) ? (
+            !person.admin && isNearlyFull(stored, quota) ? (
               <span class="warn">{chatText('network.storageOf', { used: bytes(stored), limit: bytes(quota) })}</span>
             ) : (
               bytes(stored)

@@ -14,7 +14,7 @@ import { t } from '../../shared/texts';
 import { exactDuration } from '../../shared/units';
 import { useConnectionTrouble } from '../../shared/use-connection';
 import { columns, hasMouse } from '../../shared/viewport';
-import { isRequest } from '../../widgets/messages/read-only';
+import { isUnaccepted } from '../../widgets/messages/read-only';
 import { blockAction } from '../../widgets/people/block-action';
 import { AdminBadge, ChatFlag, TitleOf } from '../../widgets/people/person';
 import { BackButton } from './back-button';
@@ -42,7 +42,7 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
   const toggleSearch = (): void => void (searchedChat.value = isSearching ? null : chat.id);
   const showDetails = (): void => go({ at: 'details', chat: chat.id });
   const showMenu = (anchor: Element): void => {
-    const isListed = !isRequest(parley, chat.id);
+    const isListed = !isUnaccepted(parley, chat.id);
     openMenu({
       title: titleOf(conversation),
       anchor,

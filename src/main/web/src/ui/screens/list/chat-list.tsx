@@ -8,15 +8,14 @@ import { usePaging } from '../../components/use-paging';
 import { useParley } from '../../shared/context';
 import { titleOf } from '../../shared/person';
 import { go, route } from '../../shared/route';
+import { isUnaccepted } from '../../widgets/messages/read-only';
 import { archiveAction, deleteAction, muteAction, pinAction, readAction } from '../chat/chat-actions';
 import { ChatRow } from './chat-row';
 import { useFocusKeeper } from './focus';
 import { useSwipe } from './use-swipe';
 
-const isRequest = ({ requests }: Parley, { id }: Conversation): boolean => requests.peek().some(one => one.id === id);
-
 function menuOf(parley: Parley, chat: Conversation, anchor: Anchor): MenuItem[] {
-  if (isRequest(parley, chat)) return [deleteAction(parley, chat)];
+  if (isUnaccepted(parley, chat.id)) return [deleteAction(parley, chat)];
   return [
     pinAction(parley, chat),
     muteAction(parley, chat, anchor),
@@ -27,7 +26,7 @@ function menuOf(parley: Parley, chat: Conversation, anchor: Anchor): MenuItem[] 
 }
 
 /** Rows of chats. The list handles the events of all of them, so that a row renders only when its chat changes. */
-export function ChatList({ chats }: { chats: readonly Conversation[] }): JSX.Element {
+export function ChatList({ chats, onOpen }: { chats: readonly Conversation[]; onOpen?: () => void }): JSX.Element {
   const parley = useParley();
   const list = useRef<HTMLUListElement>(null);
   const open = useComputed(() => ('chat' in route.value ? route.value.chat : undefined)).value;
@@ -49,7 +48,7 @@ export function ChatList({ chats }: { chats: readonly Conversation[] }): JSX.Ele
     onMenu: showMenu,
     onSwipe: (item, distance) => {
       const chat = chatOf(item);
-      if (chat && !isRequest(parley, chat)) swipe.move(item, distance);
+      if (chat && !isUnaccepted(parley, chat.id)) swipe.move(item, distance);
     },
     onSwipeEnd: swipe.release,
   });
@@ -59,7 +58,10 @@ export function ChatList({ chats }: { chats: readonly Conversation[] }): JSX.Ele
     if (!button || !item) return;
     if (swipe.chat) swipe.close();
     else if (button.matches('.chat-more')) showMenu(item, button);
-    else if (button.matches('.chat-row')) go({ at: 'chat', chat: item.dataset['chat']! });
+    else if (button.matches('.chat-row')) {
+      go({ at: 'chat', chat: item.dataset['chat']! });
+      onOpen?.();
+    }
   };
   // Opens the menu on Shift+F10, which not every system turns into a `contextmenu` event.
   const press = (event: KeyboardEvent): void => {

@@ -5,7 +5,7 @@ import { Badge } from '../../components/badge';
 import { Icon } from '../../components/icon';
 import { useParley } from '../../shared/context';
 import { line } from '../../shared/descriptions';
-import { nameOf } from '../../shared/person';
+import { nameOf, shortNameOf } from '../../shared/person';
 import { t } from '../../shared/texts';
 import { brief } from '../../shared/time';
 import { draftFiles, inChat } from '../../widgets/files/draft-files';
@@ -121,7 +121,7 @@ function preview(chat: Conversation, me: Address | undefined, attached: number):
     <>
       {(own || kind === 'group') && !peer?.isMe && (
         <span class="preview-author">
-          <bdi class="truncated">{own ? t('message.you') : nameOf(author)}</bdi>:
+          <bdi class="truncated">{own ? t('message.you') : shortNameOf(author)}</bdi>:
         </span>
       )}
       {content.forwarded && <Icon name="forward" inline label={t('message.forwarded')} />}

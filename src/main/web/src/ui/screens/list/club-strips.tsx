@@ -6,7 +6,7 @@ import { useParley } from '../../shared/context';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { FreeSpaceLink } from '../../widgets/club/free-space';
-import { describeStorage, isNearlyFull } from '../../widgets/club/storage';
+import { describeStorage, isNearlyFull, ownQuota } from '../../widgets/club/storage';
 import { DismissLink } from './dismiss-link';
 
 const LockedOut = lazy(async () => (await import('./locked-out')).LockedOut);
@@ -37,7 +37,7 @@ export function LockedOutStrip(): JSX.Element | null {
 /** Says that the user's storage is full, or nearly so. */
 export function QuotaStrip(): JSX.Element | null {
   const network = useParley().network.value;
-  if (!network || !isNearlyFull(network.stored, network.settings.quota)) return null;
+  if (!network || !isNearlyFull(network.stored, ownQuota(network))) return null;
   const isFull = network.stored >= network.settings.quota;
   return (
     <Strip icon="disk" actions={<FreeSpaceLink />}>

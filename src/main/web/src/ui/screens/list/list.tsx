@@ -15,6 +15,8 @@ import { awaitsChats } from '../../shared/opened-link';
 import { go, route } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { columns } from '../../shared/viewport';
+import { listedChats, listedRequests } from '../../widgets/messages/read-only';
+import { PeerCount } from '../../widgets/status/peer-count';
 import { FirstChat } from '../new-chat/lazy-first-chat';
 import { ChatList } from './chat-list';
 import { NetworkRows } from './club-rows';
@@ -78,6 +80,7 @@ export function List(): JSX.Element {
       {(found || shown === 'search') && (
         <Filters text={found?.text ?? ''} filter={found?.filter ?? {}} onSearch={search} />
       )}
+      {parley.access.value === 'local' && <PeerCount />}
       <div ref={scroller} class="list-scroller">
         <div hidden={found !== undefined}>
           <Notices />
@@ -92,7 +95,7 @@ function HomeBar(): JSX.Element {
   const parley = useParley();
   const me = parley.me.value;
   // Hide the floating button if there are no chats: it would cover the link field, and be a second primary button.
-  const floats = useComputed(() => columns.value === 1 && parley.conversations.value.length > 0).value;
+  const floats = useComputed(() => columns.value === 1 && listedChats(parley).length > 0).value;
   return (
     <header class="bar list-bar">
       <Logo />
@@ -131,7 +134,8 @@ function FolderBar({ folder }: { folder: Folder }): JSX.Element {
 }
 
 function Chats(): JSX.Element {
-  const chats = useParley().conversations.value;
+  const parley = useParley();
+  const chats = useComputed(() => listedChats(parley)).value;
   return (
     <>
       {UI_FEATURES.map(({ ListRow }) => ListRow && <ListRow />)}
@@ -157,7 +161,8 @@ function NoChats(): JSX.Element | null {
 }
 
 function FolderRow({ folder }: { folder: Folder }): JSX.Element | null {
-  const chats = useParley()[folder];
+  const parley = useParley();
+  const chats = useComputed(() => (folder === 'requests' ? listedRequests(parley) : parley.archived.value));
   const count = useComputed(() => chats.value.length).value;
   const isNew = useComputed(() => folder === 'requests' && chats.value.some(chat => chat.unread > 0)).value;
   if (count === 0) return null;
@@ -177,7 +182,7 @@ function FolderChats({ folder }: { folder: Folder }): JSX.Element {
   return (
     <>
       <ChatList key={folder} chats={chats} />
-      <small class="list-note centered">{t(`list.${folder}.text`)}</small>
+      {folder === 'requests' && <small class="list-note centered">{t('list.requests.text')}</small>}
     </>
   );
 }

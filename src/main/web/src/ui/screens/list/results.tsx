@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { Conversation, Found, Message, Person } from '../../../model';
+import type { Conversation, Found, Message, Parley, Person } from '../../../model';
 import { ErrorMessage, useAction } from '../../components/action';
 import { NoteFlag, PersonFlag } from '../../components/flag';
 import { useParley } from '../../shared/context';
@@ -9,6 +9,7 @@ import { openChat } from '../../shared/open-chat';
 import { nameOf } from '../../shared/person';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
+import { columns } from '../../shared/viewport';
 import { filterGroups, useListedGroups } from '../../widgets/club/listed-groups';
 import { ChatFlag, Name, TitleOf } from '../../widgets/people/person';
 import { useColleagues } from '../../widgets/people/use-colleagues';
@@ -47,7 +48,7 @@ export function Results({ found }: { found: Found }): JSX.Element {
   return (
     <div class="search-results">
       {chats.length > 0 && <h2 class="card-label">{t('list')}</h2>}
-      <ChatList chats={chats.slice(0, MAX_ROWS)} />
+      <ChatList chats={chats.slice(0, MAX_ROWS)} onOpen={() => clearQuery(parley)} />
       <Rest count={chats.length - MAX_ROWS} />
       {groups.length > 0 && <GroupHits groups={groups.slice(0, MAX_ROWS)} />}
       <Rest count={groups.length - MAX_ROWS} />
@@ -68,6 +69,11 @@ export function Results({ found }: { found: Found }): JSX.Element {
   );
 }
 
+/** Uncovers the list beside a chat that was found. On a phone, Back returns to the results. */
+function clearQuery(parley: Parley): void {
+  if (columns.peek() > 1) parley.search('');
+}
+
 function Rest({ count }: { count: number }): JSX.Element | null {
   return count > 0 ? <small class="card-hint">{t('search.more', { count })}</small> : null;
 }
@@ -75,8 +81,10 @@ function Rest({ count }: { count: number }): JSX.Element | null {
 function People({ people }: { people: readonly Person[] }): JSX.Element {
   const parley = useParley();
   const { problem, run } = useAction();
-  const open = async ({ address }: Person): Promise<void> =>
+  const open = async ({ address }: Person): Promise<void> => {
     go({ at: 'chat', chat: await parley.people.dialog(address) });
+    clearQuery(parley);
+  };
   return (
     <>
       <h2 class="card-label">{t('search.people')}</h2>

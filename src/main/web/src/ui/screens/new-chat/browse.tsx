@@ -19,7 +19,7 @@ export function BrowseGroups(): JSX.Element {
   const groups = useMemo(() => filterGroups(all ?? [], text), [all, text]);
   return (
     <Page title={t('listed.title')}>
-      <p class="page-intro quiet">{t(all?.length === 0 ? 'listed.none' : 'listed.text')}</p>
+      {all?.length === 0 && <p class="page-intro quiet">{t('listed.none')}</p>}
       {all && all.length >= SEARCH_FROM && <SearchField label={t('listed.search')} value={text} onInput={setText} />}
       <ErrorMessage of={problem} />
       {groups.length > 0 && <GroupCard groups={groups} />}

@@ -104,7 +104,6 @@ function People({ draft, onChange, onBack }: Props): JSX.Element {
   return (
     <>
       <Page title={titleOf(draft)} footer={next} hidden={isNaming} onBack={onBack}>
-        <p class="page-intro quiet">{t('create.people')}</p>
         <PeoplePicker chosen={draft.people} onChange={people => onChange({ ...draft, people })} />
       </Page>
       {isNaming && <Naming draft={draft} onChange={onChange} onBack={() => setNaming(false)} />}
@@ -139,7 +138,6 @@ function Naming({ draft, onChange, onBack }: Props): JSX.Element {
           <SwitchRow
             icon="history"
             label={t('history')}
-            detail={t(hasHistory(parley, draft) ? 'history.withEvents' : 'history.off')}
             checked={hasHistory(parley, draft)}
             onChange={history => onChange({ ...draft, history })}
           />

@@ -4,7 +4,6 @@ import type { Address } from '../../../model';
 import type { Network } from '../../../network';
 import { ErrorMessage } from '../../components/action';
 import { Button } from '../../components/button';
-import { Card, Row } from '../../components/row';
 import { useParley } from '../../shared/context';
 import { isOutside } from '../../shared/membership';
 import { offers } from '../../shared/offers';
@@ -75,32 +74,23 @@ function InNetwork({ network }: { network: Network }): JSX.Element {
   );
 }
 
-function OnOpenNode(): JSX.Element {
-  return (
-    <Frame title={t('invite.title')} text={t('invite.text')}>
-      <OwnLink isMain />
-    </Frame>
-  );
-}
-
 function OnLocalNode(): JSX.Element {
   return (
     <Frame title={t('local.title')} text={t('local.text')}>
       <SecondNode />
-      <p class="first-chat-or">{t('invite.title')}</p>
-      <OwnLink />
-      <FoundClub />
+      <small class="centered">
+        <a href="docs/start/two-minutes#found-a-club">{t('invite.found')}</a>
+      </small>
     </Frame>
   );
 }
 
-/** @param isMain whether sharing the link is the screen's main action */
-function OwnLink({ isMain }: { isMain?: boolean }): JSX.Element {
+function OnOpenNode(): JSX.Element {
   const text = useParley().me.value?.invitation ?? '';
   const [pasted, setPasted] = useState<Address>();
   return (
-    <>
-      <Button look={isMain && !pasted ? 'main' : 'soft'} icon="link" onClick={() => copyLink(text)}>
+    <Frame title={t('invite.title')} text={t('invite.text')}>
+      <Button look={pasted ? 'soft' : 'main'} icon="link" onClick={() => copyLink(text)}>
         {t('invite.copy')}
       </Button>
       {opensElsewhere(text) ? (
@@ -119,20 +109,6 @@ function OwnLink({ isMain }: { isMain?: boolean }): JSX.Element {
       )}
       <p class="first-chat-or">{t('paste.or')}</p>
       <PasteLink address={pasted} onChange={setPasted} />
-    </>
-  );
-}
-
-function FoundClub(): JSX.Element {
-  return (
-    <Card>
-      <Row
-        icon="group"
-        label={t('invite.found')}
-        detail={t('invite.found.text')}
-        href="docs/start/two-minutes#found-a-club"
-        arrow
-      />
-    </Card>
+    </Frame>
   );
 }

@@ -33,7 +33,7 @@ export function Blocked(): JSX.Element {
   };
   return (
     <Page title={t('blocked')}>
-      <Card hint={t('blocked.text')}>
+      <Card>
         {blocked.length === 0 && <Row label={<span class="quiet">{t('blocked.nobody')}</span>} />}
         {blocked.map(person => (
           <Row

@@ -17,9 +17,7 @@ export function PageRow({
 
 export function WordsRow({ me }: { me: Me }): JSX.Element {
   return (
-    <PageRow page="words" icon="buoy" label={t('words')}>
-      {!me.saved && <Badge>{t('words.notSaved')}</Badge>}
-    </PageRow>
+    <PageRow page="words" icon="buoy" label={t('words')} detail={!me.saved && <Badge>{t('words.notSaved')}</Badge>} />
   );
 }
 

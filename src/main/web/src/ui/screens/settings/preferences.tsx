@@ -107,7 +107,7 @@ function LanguageSheet({ onClose }: { onClose: () => void }): JSX.Element {
 export function Keyboard(): JSX.Element {
   return (
     <Card>
-      <SettingSwitch icon="send" setting="enterSends" detail={t('settings.enterSends.text')} />
+      <SettingSwitch icon="send" setting="enterSends" />
       <SettingSwitch icon="edit" setting="singleKeys" detail={t('settings.singleKeys.text')} />
       <Row icon="keyboard" label={t('keys')} arrow onClick={() => present(close => <ShortcutHelp onClose={close} />)} />
     </Card>

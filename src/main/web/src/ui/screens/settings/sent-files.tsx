@@ -29,7 +29,7 @@ export function SentFilesPage(): JSX.Element {
     present(close => (
       <Confirm
         title={t('deleteMessage.title')}
-        text={`${t('deleteMessage.text')} ${t('deleteMessage.server')}`}
+        text={t('deleteMessage.server')}
         action={t('deleteMessage.action')}
         danger
         onConfirm={async () => {

@@ -4,11 +4,11 @@ import { Card, Row } from '../../components/row';
 import { useParley } from '../../shared/context';
 import { go } from '../../shared/route';
 import { t } from '../../shared/texts';
-import { describeStorage, isNearlyFull } from '../../widgets/club/storage';
+import { describeStorage, isNearlyFull, ownQuota } from '../../widgets/club/storage';
 
 /** How much of their quota the user's messages and files take. */
 export function QuotaRow({ network }: { network: Network }): JSX.Element {
-  const isTight = isNearlyFull(network.stored, network.settings.quota);
+  const isTight = isNearlyFull(network.stored, ownQuota(network));
   return (
     <Row icon="disk" label={t('network.storage')}>
       <span class={isTight ? 'warn' : undefined}>{describeStorage(network)}</span>

@@ -60,7 +60,7 @@ function Overview({ me }: { me: Me }): JSX.Element {
       <Profile me={me} />
       {offersSettings('account') && (
         <Card>
-          <PageRow page="account" icon="person" label={t('account')} detail={t('account.text')}>
+          <PageRow page="account" icon="person" label={t('account')}>
             {!me.saved && !me.hasAddedPasskey && <Badge>{t('words.notSaved')}</Badge>}
           </PageRow>
         </Card>

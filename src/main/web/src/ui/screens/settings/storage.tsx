@@ -83,7 +83,7 @@ export function Storage(): JSX.Element {
       </Card>
       <ErrorMessage of={problem} />
       {(days !== undefined || network) && (
-        <Card label={t('storage.server')} hint={network && t('storage.server.text')}>
+        <Card label={t('storage.server')}>
           {days !== undefined && (
             <Row icon="clock" label={days < Infinity ? t('storage.days', { count: days }) : t('storage.forever')} />
           )}

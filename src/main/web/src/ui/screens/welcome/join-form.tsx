@@ -4,7 +4,6 @@ import type { LinkPreview } from '../../../network';
 import { Button } from '../../components/button';
 import { Field } from '../../components/field';
 import { Form } from '../../components/form';
-import { lazy } from '../../components/lazy';
 import { Strip } from '../../components/strip';
 import { showToast } from '../../components/toast';
 import { useParley } from '../../shared/context';
@@ -13,8 +12,6 @@ import { route, startOver } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { useNewcomer } from './newcomer';
 import { useNameCheck } from './use-name-check';
-
-const FoundingLimits = lazy(async () => (await import('./founding-limits')).FoundingLimits);
 
 /** The name of a network whose operator has not chosen one. */
 const UNNAMED = 'Parley';
@@ -26,10 +23,9 @@ export const SignInAction = createContext<(() => void) | undefined>(undefined);
 export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPreview }): JSX.Element {
   const parley = useParley();
   const isNewcomer = parley.phase.value === 'welcome';
-  const isFirst = preview.founding !== undefined;
+  const isFirst = preview.isFirst === true;
   const newcomer = useNewcomer(preview.replaces);
   const [networkName, setNetworkName] = useState(preview.title === UNNAMED ? '' : preview.title);
-  const [retention, setRetention] = useState(preview.founding?.retention);
   // Ask a former member for their name, which a new device could not download.
   const [needsName] = useState(preview.isReturn && !parley.me.value?.name);
   const [typedName, setTypedName] = useState('');
@@ -42,10 +38,7 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
     isCreatingAccount.value = isNewcomer;
     try {
       if (isNewcomer) await newcomer.prepare();
-      const founding = {
-        name: networkName.trim() === preview.title ? undefined : networkName.trim(),
-        retention: retention === preview.founding?.retention ? undefined : retention,
-      };
+      const founding = { name: networkName.trim() === preview.title ? undefined : networkName.trim() };
       const chat = await parley.joining.join(link.code, name || undefined, {
         founding: isFirst ? founding : undefined,
         replaces: preview.replaces?.address,
@@ -88,9 +81,6 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
           onInput={typed => setNetworkName(typed.trimStart())}
         />
       )}
-      {preview.founding && retention && (
-        <FoundingLimits retention={retention} quota={preview.founding.quota} onChange={setRetention} />
-      )}
       {isFirst && !isNewcomer && parley.conversations.value.length > 0 && <Strip>{t('join.first.restore')}</Strip>}
       {isNewcomer && parley.connection.value.origin === 'exposed' && <Strip>{t('welcome.exposed')}</Strip>}
     </Form>
@@ -102,7 +92,7 @@ const SHORT_TITLE = 24;
 
 function actionOf(preview: LinkPreview): string {
   const { leadsTo, title, joined } = preview;
-  if (preview.founding || preview.replacesAccount || leadsTo === 'replacement') return t('welcome.continue');
+  if (preview.isFirst || preview.replacesAccount || leadsTo === 'replacement') return t('welcome.continue');
   if (preview.isReturn) return t('join');
   if (leadsTo === 'person') return t('paste.start');
   if (joined) return t(leadsTo === 'network' ? 'welcome.continue' : 'join.open');

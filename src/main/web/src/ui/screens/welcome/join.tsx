@@ -31,7 +31,7 @@ export function Join({ link, onSignIn }: { link: OpenedLink; onSignIn: () => voi
   return (
     <Step key={kind} {...heading} footer={footer}>
       <SignInAction.Provider value={onSignIn}>{body}</SignInAction.Provider>
-      {canJoin && !preview.founding && <p class="welcome-note quiet centered">{t('welcome.text')}</p>}
+      {canJoin && !preview.isFirst && <p class="welcome-note quiet centered">{t('welcome.text')}</p>}
     </Step>
   );
 }

@@ -88,7 +88,7 @@ function describeLink(
     return { picture: icon('disk'), title: t('join.server', { title }), text: t('join.server.text'), body };
   }
   const body = <JoinForm link={link} preview={preview} />;
-  if (preview.founding) return { picture: logo, title: t('join.first'), text: t('join.first.text'), body };
+  if (preview.isFirst) return { picture: logo, title: t('join.first'), text: t('join.first.text'), body };
   if (preview.isReturn) return { picture: logo, title: t('join.return', { title }), text: t('join.return.text'), body };
   if (preview.replacesAccount)
     return { picture: logo, title: t('join.return', { title }), text: t('join.replace.text'), body };

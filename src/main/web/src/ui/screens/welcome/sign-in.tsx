@@ -6,7 +6,6 @@ import { Button } from '../../components/button';
 import { Logo } from '../../components/flag';
 import { useLayer } from '../../components/modal';
 import { Card, Row } from '../../components/row';
-import { Sheet } from '../../components/sheet';
 import { Strip } from '../../components/strip';
 import { useParley } from '../../shared/context';
 import { openedLink } from '../../shared/opened-link';
@@ -36,7 +35,6 @@ interface Props {
 export function SignIn({ problem, onPasskey, onBack }: Props): JSX.Element {
   const parley = useParley();
   const [method, setMethod] = useState<Method>();
-  const [isAsking, setAsking] = useState(false);
   const [isUnfolded, setUnfolded] = useState(!canUsePasskeys());
   useLayer(onBack);
   if (method) return <MethodStep method={method} onBack={() => setMethod(undefined)} />;
@@ -55,31 +53,19 @@ export function SignIn({ problem, onPasskey, onBack }: Props): JSX.Element {
               {t('signIn.passkey')}
             </Button>
           )}
-          {parley.access.value === 'private' && (
-            <Button look="soft" icon="person" onClick={() => setAsking(true)}>
-              {t('signIn.admin')}
-            </Button>
-          )}
           {canUsePasskeys() && (
             <Button aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
               {t('signIn.other')}
             </Button>
           )}
           {isUnfolded && (
-            <Card>
+            <Card hint={parley.access.value === 'private' && t('signIn.admin.text')}>
               {METHODS.map(one => (
                 <Row icon={one.icon} label={t(`signIn.${one.name}`)} arrow onClick={() => setMethod(one)} />
               ))}
             </Card>
           )}
         </div>
-      )}
-      {isAsking && (
-        <Sheet title={t('signIn.admin')} text={t('signIn.admin.text')} onClose={() => setAsking(false)}>
-          <Button look="main" onClick={() => setAsking(false)}>
-            {t('ok')}
-          </Button>
-        </Sheet>
       )}
     </Step>
   );

@@ -10,8 +10,7 @@ import { problemOf } from '../../shared/errors';
 import { t } from '../../shared/texts';
 
 /** The labels of the history setting. They explain that newcomers get only the messages sent while it is on. */
-const textsOf = (isOn: boolean) =>
-  ({ icon: 'history', label: t('history'), detail: t(isOn ? 'history.on' : 'history.off') }) as const;
+const textsOf = (isOn: boolean) => ({ icon: 'history', label: t('history'), detail: isOn && t('history.on') }) as const;
 
 /** All members see the setting of their group, and admins can change it. */
 export function HistoryRow({ conversation: { id, role, history } }: { conversation: Conversation }): JSX.Element {

@@ -8,11 +8,9 @@ import { Card, Row } from '../../components/row';
 import { Sheet } from '../../components/sheet';
 import { Choice, SwitchRow } from '../../components/switch';
 import { useParley } from '../../shared/context';
-import { titleOf } from '../../shared/person';
 import { t } from '../../shared/texts';
 import { useLoad } from '../../shared/use-load';
 import { Admins } from '../people/admins';
-import { HistoryRow } from './history-switch';
 import { LinkCode, LinkSheet } from './link-sheet';
 import { PasteField } from './paste-field';
 import { PrintPosterRow } from './poster';
@@ -47,7 +45,6 @@ export function GroupInviteSheet({
 function ClosedGroupLink({ conversation, onClose }: Props & { conversation: Conversation }): JSX.Element {
   const parley = useParley();
   const { id, title } = conversation;
-  const opened = parley.opened.value;
   const isForMembers = parley.network.value?.role === 'member';
   const state = useLink({
     chat: id,
@@ -68,7 +65,6 @@ function ClosedGroupLink({ conversation, onClose }: Props & { conversation: Conv
           onChange={state.change}
         />
       </Row>
-      <HistoryRow conversation={opened?.id === id ? opened.conversation.value : conversation} />
       {/* Somebody who was removed from a group can come back only by a newer link. */}
       {state.link.used > 0 && <Row icon="add" label={t('link.new')} onClick={state.create} />}
     </>
@@ -83,6 +79,7 @@ function ClosedGroupLink({ conversation, onClose }: Props & { conversation: Conv
       settings={settings}
       onClose={onClose}
     >
+      {conversation.history && <HistoryNote />}
       <ErrorMessage of={problem} />
       {admission && !admission.poster && <Admins onOpened={onClose} />}
     </LinkSheet>
@@ -98,6 +95,7 @@ function ListedGroupLink({ title, group, onClose }: Props & { title: string; gro
     <Sheet title={title} text={text} onClose={onClose}>
       {!problem && <LinkCode url={url} />}
       {url && <ShareButtons text={url} copied={copied} />}
+      <NetworkHistoryNote group={group} />
       <ErrorMessage of={problem} />
       {admission && !admission.poster && <Admins onOpened={onClose} />}
     </Sheet>
@@ -139,13 +137,7 @@ function AdminsLink({ title, group, onClose }: Props & { title: string; group?: 
   const url = link && (group ? listedGroupLink(link.url, group) : link.url);
   const settings = (
     <>
-      <SwitchRow
-        icon="shield"
-        label={t('link.approval')}
-        detail={t('link.approval.text')}
-        checked={approval}
-        onChange={state.change}
-      />
+      <SwitchRow icon="shield" label={t('link.approval')} checked={approval} onChange={state.change} />
       {approval && <PrintPosterRow url={url!} />}
     </>
   );
@@ -158,27 +150,20 @@ function AdminsLink({ title, group, onClose }: Props & { title: string; group?: 
       settings={settings}
       onClose={onClose}
     >
-      <GroupsForEveryone />
+      <NetworkHistoryNote group={group} />
     </LinkSheet>
   );
 }
 
-/** Says what newcomers will see in the groups that a link to the network brings them into. */
-function GroupsForEveryone(): JSX.Element {
+const HistoryNote = (): JSX.Element => <small class="centered">{t('history')}</small>;
+
+/** Says whether newcomers see earlier messages in a group for everyone, or in the group to which the link leads on. */
+function NetworkHistoryNote({ group }: { group?: ChatId | undefined }): JSX.Element | null {
   const { listed, conversations, archived } = useParley();
   const { value: groups = [] } = useLoad(() => listed.list(), []);
-  const joined = [...conversations.value, ...archived.value].filter(chat =>
-    groups.some(({ id, forEveryone }) => forEveryone && id === chat.id),
-  );
-  return (
-    <>
-      {joined.map(chat => (
-        <Card key={chat.id} label={t('history.inGroup', { title: titleOf(chat) })}>
-          <HistoryRow conversation={chat} />
-        </Card>
-      ))}
-    </>
-  );
+  const entered = new Set([group, ...groups.filter(({ forEveryone }) => forEveryone).map(({ id }) => id)]);
+  const isShared = [...conversations.value, ...archived.value].some(({ id, history }) => history && entered.has(id));
+  return isShared ? <HistoryNote /> : null;
 }
 
 /** Shows the link with approval, or else the admins, who can create it. */
@@ -196,7 +181,7 @@ function MembersLink({ title, onClose }: Props & { title: string }): JSX.Element
           <Card>
             <PrintPosterRow url={url} />
           </Card>
-          <GroupsForEveryone />
+          <NetworkHistoryNote />
         </>
       )}
       <ErrorMessage of={problem} />

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Link } from '../../../network';
 import { ErrorMessage } from '../../components/action';
 import { Button } from '../../components/button';
@@ -28,9 +28,11 @@ interface Props {
   onClose: () => void;
 }
 
-/** One of the user's invite links to share, and below it the other links of its kind. */
+/** One of the user's invite links to share, and a way to revoke each link of its kind. */
 export function LinkSheet({ title, text, state, url, copied, settings, children, onClose }: Props): JSX.Element {
   const { link, others, busy, problem, create, markShared, drop } = state;
+  const all = link ? [link, ...others] : others;
+  const [isManaging, setManaging] = useState(false);
   const status = useRef<HTMLElement>(null);
   // Restores the focus if the focused button was removed with the link.
   useLayoutEffect(() => {
@@ -53,19 +55,21 @@ export function LinkSheet({ title, text, state, url, copied, settings, children,
           {t('link.create')}
         </Button>
       )}
-      {link && <Card hint={others.length > 0 && t('link.hint')}>{settings}</Card>}
-      {children}
-      {link && (
-        <Button look="destructive" onClick={() => turnOff(link)}>
-          {t('link.off')}
-        </Button>
-      )}
-      {others.length > 0 && (
-        <Card label={t('link.others')}>
-          {others.map(other => (
-            <OtherLink key={other.id} link={other} onTurnOff={() => turnOff(other)} />
-          ))}
+      {all.length > 0 && (
+        <Card>
+          {link && settings}
+          <Row icon="link" label={t('link.manage')} arrow onClick={() => setManaging(true)} />
         </Card>
+      )}
+      {children}
+      {isManaging && all.length > 0 && (
+        <Sheet title={t('link.manage')} onClose={() => setManaging(false)}>
+          <Card>
+            {all.map(one => (
+              <LinkRow key={one.id} link={one} onTurnOff={() => turnOff(one)} />
+            ))}
+          </Card>
+        </Sheet>
       )}
     </Sheet>
   );
@@ -81,7 +85,7 @@ export function LinkCode({ url }: { url: string | undefined }): JSX.Element {
   );
 }
 
-function OtherLink({ link, onTurnOff }: { link: Link; onTurnOff: () => void }): JSX.Element {
+function LinkRow({ link, onTurnOff }: { link: Link; onTurnOff: () => void }): JSX.Element {
   return (
     <Row
       label={link.leadsTo === 'poster' ? t('link.withApproval') : describeMaker(link)}

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { pageBase } from '../../../base-url';
-import { chatLinkIn } from '../../../chat-link';
+import { type ChatLink, chatLinkIn, linkToMessage } from '../../../chat-link';
 import type { Parley } from '../../../model';
 import { parseUrl } from '../../../parse-url';
 import { type Reported, reportedIn, reportFragment } from '../../../report-link';
@@ -9,6 +9,7 @@ import type { Span } from '../../shared/find-words';
 import { offersLink } from '../../shared/offers';
 import { findLinkedChat, tappedChatLink } from '../../shared/open-chat';
 import { openLinkIn } from '../../shared/opened-link';
+import { titleOf } from '../../shared/person';
 import { go } from '../../shared/route';
 import { isSingleChat, showsChat } from '../../shared/single-chat';
 import { t } from '../../shared/texts';
@@ -20,24 +21,35 @@ const REORDERING = /[\u202a-\u202e\u2066-\u2069]/g;
 /** A link that ends this close to a truncation may be incomplete, as "ada@example.co." is without "uk". */
 const NEAR_CUT = 3;
 
-/** Follows a link to a chat, and returns whether it did. One of another server works here if the user has its chat. */
-function openChatLink(parley: Parley, href: string): boolean {
+/** Parses a link to a chat. One of another server works here if the user has its chat. */
+function ownChatLink(parley: Parley, href: string): ChatLink | undefined {
   const url = parseUrl(href);
   const link = url && chatLinkIn(url.hash);
-  if (!link || (new URL('.', url).href !== pageBase().href && !findLinkedChat(parley, link))) return false;
-  tappedChatLink.value = link;
-  return true;
+  return link && (new URL('.', url).href === pageBase().href || findLinkedChat(parley, link)) ? link : undefined;
+}
+
+/** The label of a link to a message. The title comes from this device, so only the chat's members see it. */
+function messageLabel(parley: Parley, link: ChatLink): string {
+  const chat = findLinkedChat(parley, link);
+  return chat?.peer || chat?.role ? t('link.messageIn', { title: titleOf(chat) }) : t('link.message');
 }
 
 /** Renders an invite link or a link to a chat so that it opens in this client, which has the user's account. */
 function InAppLink({ href, children }: { href: string; children: ComponentChildren }): JSX.Element {
   const parley = useParley();
-  if (isSingleChat && !showsChat(chatLinkIn(parseUrl(href)?.hash ?? '')?.target ?? '')) return <>{children}</>;
+  const link = ownChatLink(parley, href);
+  if (isSingleChat && !showsChat(link?.target ?? '')) return <>{link?.message ? t('link.message') : children}</>;
   const open = (event: MouseEvent): void => {
     if (event.ctrlKey || event.metaKey) return;
-    if (openChatLink(parley, href) || openLinkIn(parley, href)) event.preventDefault();
+    if (link) tappedChatLink.value = link;
+    if (link || openLinkIn(parley, href)) event.preventDefault();
   };
-  return (
+  // A label hides the host, so a labelled link must not lead to another one.
+  return link?.message ? (
+    <a href={linkToMessage(link.target, link.message)} target="_blank" rel="noopener noreferrer" onClick={open}>
+      {messageLabel(parley, link)}
+    </a>
+  ) : (
     <a href={href} dir="ltr" target="_blank" rel="noopener noreferrer" onClick={open}>
       {children}
     </a>

@@ -20,7 +20,6 @@ import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -84,10 +83,7 @@ class HiddenWordsAttackTest {
   }
 
   private List<Content> cards() {
-    return List.of(
-        Cards.call("/pay 100"),
-        Cards.event("📅 Training\n/pay 200"),
-        Content.Text.of(Poll.ofEvent("/pay 300", club.clock.instant(), Duration.ZERO)));
+    return List.of(Cards.call("/pay 100"), Cards.event("📅 Training\n/pay 200"));
   }
 
   @Test

@@ -152,17 +152,7 @@ class ChangeCommandsTest {
   }
 
   @Test
-  void an_event_has_a_time_and_takes_answers() {
-    ok("alice", "poll", bob, "Regatta", "--at", "2027-01-09T09:30+01:00", "--for", "90m");
-    String id = last("bob", alice).getString("msg_id");
-    ok("bob", "vote", alice, id, "1");
-
-    JsonObject poll = last("alice", bob).getJsonObject("poll");
-    assertThat(poll.getLong("start_ts")).isEqualTo(1_799_483_400_000L);
-    assertThat(poll.getInteger("minutes")).isEqualTo(90);
-    assertThat(ok("alice", "read", bob).out())
-        .containsSubsequence("Regatta (event, 2027-01-0", "1. (1 vote) Yes");
-    assertThat(as("alice", "poll", bob, "Regatta", "--at", "Saturday").code()).isEqualTo(2);
+  void a_poll_needs_two_options() {
     assertThat(as("alice", "poll", bob, "Which day?", "Saturday").code()).isEqualTo(2);
   }
 

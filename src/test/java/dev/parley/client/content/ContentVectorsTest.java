@@ -10,8 +10,6 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -109,14 +107,7 @@ class ContentVectorsTest {
   private static Poll poll(JsonNode json) {
     List<String> options = new ArrayList<>();
     json.get("options").forEach(option -> options.add(option.asText()));
-    JsonNode time = json.get("event");
-    Poll.Event event =
-        time == null
-            ? null
-            : new Poll.Event(
-                Instant.ofEpochMilli(time.get("start").asLong()),
-                Duration.ofMinutes(time.get("minutes").asLong()));
-    return new Poll(json.get("question").asText(), options, json.get("several").asBoolean(), event);
+    return new Poll(json.get("question").asText(), options, json.get("several").asBoolean());
   }
 
   private static void assertMarkup(Markup markup, JsonNode vector) {

@@ -85,7 +85,7 @@ public final class ContentText {
   public static List<String> notes(ChatMessage entry, Function<Instant, String> time) {
     return Stream.of(
             buttons(Keyboard.in(entry.content().markup())),
-            entry.poll() == null ? "" : PollText.kind(entry.poll(), time),
+            entry.poll() == null ? "" : PollText.kind(entry.poll()),
             entry.editedAt() == null ? "" : "edited",
             entry.disappearsAt() == null ? "" : "disappears " + time.apply(entry.disappearsAt()),
             ChatMessages.remark(entry))

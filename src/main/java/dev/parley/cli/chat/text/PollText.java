@@ -5,7 +5,6 @@ import dev.parley.client.content.Content;
 import dev.parley.client.content.Poll;
 import dev.parley.client.conversation.Votes;
 import dev.parley.protocol.Address;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -20,25 +19,19 @@ public final class PollText {
   private PollText() {}
 
   /// Returns the label that follows a poll's question and describes its kind.
-  public static String kind(Poll poll, Function<Instant, String> time) {
-    Poll.Event event = poll.event();
-    if (event == null) {
-      return poll.several() ? "poll, several answers" : "poll";
-    }
-    String end =
-        event.length().isZero() ? "" : " to " + time.apply(event.start().plus(event.length()));
-    return "event, " + time.apply(event.start()) + end;
+  public static String kind(Poll poll) {
+    return poll.several() ? "poll, several answers" : "poll";
   }
 
   /// Renders a line for each option, and one for its voters. The option's text comes last, so that
   /// it cannot spoof a count or a name.
   public static List<String> lines(Poll poll, Votes votes, Function<Address, String> name) {
     List<String> lines = new ArrayList<>();
-    for (int i = 0; i < poll.answers().size(); i++) {
+    for (int i = 0; i < poll.options().size(); i++) {
       List<Address> voters = votes.byOption().get(i);
       String count = voters.size() + (voters.size() == 1 ? " vote" : " votes");
       String mark = votes.own().contains(i) ? "[x] " : "[ ] ";
-      lines.add(mark + (i + 1) + ". (" + count + ") " + poll.answers().get(i));
+      lines.add(mark + (i + 1) + ". (" + count + ") " + poll.options().get(i));
       if (!voters.isEmpty()) {
         String more = voters.size() > NAMED ? " and " + (voters.size() - NAMED) + " more" : "";
         lines.add(

@@ -19,7 +19,7 @@ export function BlockedNodes({ controls, state, onClose }: NodeSheetProps): JSX.
   };
   const isEmpty = state.blocked.length === 0;
   return (
-    <Sheet title={t('blocked.title')} text={t(isEmpty ? 'blocked.none' : 'blocked.text')} onClose={onClose}>
+    <Sheet title={t('blocked.title')} text={isEmpty && t('blocked.none')} onClose={onClose}>
       {!isEmpty && (
         <Card>
           {state.blocked.map(({ peer_id: id, by }) => (

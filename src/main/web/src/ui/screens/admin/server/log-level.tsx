@@ -31,7 +31,7 @@ export function ChangeLogLevel({ controls, onClose }: NodeSheetProps): JSX.Eleme
     showToast(t('log.done', { level }));
   };
   return (
-    <Sheet title={t('log.title')} text={t('log.text')} onClose={onClose}>
+    <Sheet title={t('log.title')} onClose={onClose}>
       <form class="stack" onSubmit={event => void submit(event)}>
         <div role="radiogroup" aria-label={t('log.title')}>
           <Card>

@@ -4,7 +4,6 @@ import { useParley } from '../../../shared/context';
 import { LargestAuthors } from './authors';
 import type { NodeProps } from './board';
 import { Join } from './join';
-import { Mesh } from './mesh';
 import { Nodes } from './nodes';
 import { Problems, Survival } from './problems';
 import { Summary } from './summary';
@@ -24,7 +23,6 @@ export function NodePage({ controls, state, silentSince }: NodeProps & { silentS
         {!isPrivate && <Join addresses={state.join} />}
       </div>
       <div class="stack">
-        <Mesh state={state} />
         <Survival facts={state.survival} />
         <Tools controls={controls} state={state} />
       </div>

@@ -38,7 +38,7 @@ export function NonOperatorPage({ controls, claimable, children }: Props): JSX.E
       {children}
       {claimable ? <EnterCode controls={controls} /> : <AskOperator />}
       <small class="centered">
-        {t('access.why')} <HelpLink path="docs/run/monitoring#become-the-operator">{t('access.help')}</HelpLink>
+        <HelpLink path="docs/run/monitoring#become-the-operator">{t('access.help')}</HelpLink>
       </small>
     </div>
   );

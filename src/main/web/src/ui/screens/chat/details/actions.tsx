@@ -13,6 +13,7 @@ import { titleOf } from '../../../shared/person';
 import { isSingleChat } from '../../../shared/single-chat';
 import { t } from '../../../shared/texts';
 import { AddBotRow } from '../../../widgets/invitations/add-bot';
+import { isUnaccepted } from '../../../widgets/messages/read-only';
 import { blockAction } from '../../../widgets/people/block-action';
 import { archiveAction, deleteAction, muteAction, pinAction } from '../chat-actions';
 import { RestartRow } from '../housekeeping';
@@ -82,9 +83,10 @@ export function ActionRows({ chat }: { chat: Chat }): JSX.Element {
 }
 
 function moreActions(parley: Parley, conversation: Conversation): MenuItem[] {
-  const isRequest = [parley.requests, parley.hidden].some(list => list.value.some(({ id }) => id === conversation.id));
   return [
-    ...(isRequest ? [] : [pinAction(parley, conversation), archiveAction(parley, conversation)]),
+    ...(isUnaccepted(parley, conversation.id)
+      ? []
+      : [pinAction(parley, conversation), archiveAction(parley, conversation)]),
     deleteAction(parley, conversation),
     ...moderateChat(parley, conversation),
   ];

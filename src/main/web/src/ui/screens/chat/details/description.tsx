@@ -52,7 +52,7 @@ function DescriptionSheet({ chat, onClose }: { chat: Chat; onClose: () => void }
     onClose();
   };
   return (
-    <Sheet title={t('description.title')} text={t('description.text')} onClose={onClose}>
+    <Sheet title={t('description.title')} onClose={onClose}>
       <Form action={t('save')} disabled={excess > 0} input={text} onSubmit={save}>
         <Field label={t('description.about')} rows={5} value={text} onInput={setText} autofocus />
         <p class="error-message alarm" role="status">

@@ -40,7 +40,7 @@ export function DeleteMessage(props: Props): JSX.Element {
   return (
     <Confirm
       title={t('deleteMessage.title')}
-      text={`${t('deleteMessage.text')} ${t(reachesServer ? 'deleteMessage.server' : 'deleteMessage.serverCopy')}`}
+      text={t(reachesServer ? 'deleteMessage.server' : 'deleteMessage.serverCopy')}
       action={t('deleteMessage.action')}
       alternative={!own && <DeleteForMe {...props} />}
       danger

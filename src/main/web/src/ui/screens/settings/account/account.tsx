@@ -1,10 +1,12 @@
 import type { JSX } from 'preact';
 import type { Me, OwnDevice } from '../../../../model';
-import { Confirm, Rename } from '../../../components/confirm';
+import { ErrorMessage, useAction } from '../../../components/action';
+import { Rename } from '../../../components/confirm';
 import { Icon } from '../../../components/icon';
 import { present } from '../../../components/modal';
 import { Page } from '../../../components/page';
 import { Card, Row } from '../../../components/row';
+import { Sheet } from '../../../components/sheet';
 import { useParley } from '../../../shared/context';
 import { currentTime } from '../../../shared/environment';
 import { t } from '../../../shared/texts';
@@ -18,7 +20,7 @@ export function Account({ me }: { me: Me }): JSX.Element {
   return (
     <Page title={t('account')}>
       <Transfers />
-      <Card label={t('account.newPhone')} hint={t('device.hint')}>
+      <Card label={t('account.newPhone')}>
         <PageRow page="link" icon="qr" label={t('device')} />
       </Card>
       <Card label={t('account.lostPhone')} hint={t('account.lostPhone.text')}>
@@ -44,16 +46,7 @@ function Devices(): JSX.Element | null {
         onClose={close}
       />
     ));
-  const forget = ({ id, name }: OwnDevice): void =>
-    present(close => (
-      <Confirm
-        title={t('devices.forget.title', { name })}
-        text={t('devices.forget.text')}
-        action={t('devices.forget')}
-        onConfirm={() => devices.forget(id)}
-        onClose={close}
-      />
-    ));
+  const showOptions = (device: OwnDevice): void => present(close => <DeviceSheet device={device} onClose={close} />);
   if (!own) return null;
   return (
     <Card label={t('devices')}>
@@ -61,9 +54,29 @@ function Devices(): JSX.Element | null {
         <Icon name="edit" label={t('devices.rename')} />
       </Row>
       {others.map(device => (
-        <Row key={device.id} {...describe(device)} arrow onClick={() => forget(device)} />
+        <Row key={device.id} {...describe(device)} arrow onClick={() => showOptions(device)} />
       ))}
     </Card>
+  );
+}
+
+/** All devices share one key, so only a lock-out signs another device out. */
+function DeviceSheet({ device: { id, name }, onClose }: { device: OwnDevice; onClose: () => void }): JSX.Element {
+  const { devices } = useParley();
+  const { problem, run } = useAction();
+  return (
+    <Sheet title={name} onClose={onClose}>
+      <Card>
+        <PageRow page="lost" icon="alert" label={t('lost')} />
+        <Row
+          icon="close"
+          label={t('devices.forget')}
+          detail={t('devices.forget.text')}
+          onClick={() => void run(() => devices.forget(id).then(onClose))}
+        />
+      </Card>
+      <ErrorMessage of={problem} />
+    </Sheet>
   );
 }
 

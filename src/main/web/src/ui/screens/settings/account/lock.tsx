@@ -29,13 +29,7 @@ export function LockRows({ locked }: { locked: boolean }): JSX.Element {
     ));
   return (
     <>
-      <SwitchRow
-        icon="lock"
-        label={t('lock')}
-        detail={t('lock.detail')}
-        checked={locked}
-        onChange={on => (on ? choose('lock') : remove())}
-      />
+      <SwitchRow icon="lock" label={t('lock')} checked={locked} onChange={on => (on ? choose('lock') : remove())} />
       {locked && <Row icon="edit" label={t('lock.change')} arrow onClick={() => choose('lock.change')} />}
     </>
   );

@@ -1,4 +1,4 @@
-/** The controls for a private network's limits, on the admin's page and when founding. */
+/** The controls for a private network's limits. */
 import type { JSX } from 'preact';
 import type { Retention } from '../../../network';
 import { Icon } from '../../components/icon';
@@ -52,9 +52,10 @@ interface LimitProps {
 
 export function LimitRow({ setting, value, options, describe, onChange }: LimitProps): JSX.Element {
   const label = t(`settings.${setting}`);
+  const expires = (setting === 'keep' || setting === 'keepFiles') && value !== 0;
   const all = [...new Set([...options, value])].sort((a, b) => unlimitedLast(a) - unlimitedLast(b));
   return (
-    <Row label={label} detail={t(`settings.${setting}.text`)}>
+    <Row label={label} detail={expires && t(`settings.${setting}.text`)}>
       <span class="select">
         <select aria-label={label} value={value} onChange={event => onChange(Number(event.currentTarget.value))}>
           {all.map(option => (
