@@ -156,6 +156,8 @@ class LauncherIT {
         Map.of(
             "JAVA_OPTS",
             "-XX:MaxRAM=512m",
+            "PARLEY_LOG_LEVEL",
+            "debug",
             "XDG_CACHE_HOME",
             cache.toString(),
             "PARLEY_ROLES",
