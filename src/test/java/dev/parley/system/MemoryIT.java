@@ -55,7 +55,8 @@ class MemoryIT {
     try (JarNode node = start(gc, 2 * STREAMS)) {
       runLoad(node);
 
-      assertThat(heapMib(node, "used")).isLessThan(MAX_HEAP_MIB);
+      // Between collections, the used heap depends on how full the young generation happens to be.
+      assertThat((double) gc.pauses().getLast().heapAfterMib()).isLessThan(MAX_HEAP_MIB);
       assertThat(heapMib(node, "committed")).isLessThan(MAX_COMMITTED_MIB);
       assertThat(gc.pauses())
           .isNotEmpty()
