@@ -60,7 +60,7 @@ const TECHNICAL_QUESTIONS: Record<string, string> = {
   'threat model': 'design/threat-model',
   'OpenTelemetry tracing': 'build/embedding#tracing-with-opentelemetry',
   'post from GitHub': 'build/gateway#post-from-github-actions-or-another-ci',
-  'maximum throughput': 'internals/performance#throughput-and-latency-of-one-node',
+  'maximum throughput': 'internals/performance#throughput-and-latency',
   'is sending idempotent': 'design/consistency#idempotent-writes-and-deduplication',
   'run three nodes locally': 'run/network#run-multiple-nodes-locally',
   architecture: 'internals/architecture',
