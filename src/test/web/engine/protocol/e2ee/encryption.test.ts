@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { ml_kem768_x25519 } from '@noble/post-quantum/hybrid.js';
-import { concat, hex, Malformed, unhex } from 'engine/base/bytes';
+import { base64, concat, hex, Malformed, unhex } from 'engine/base/bytes';
 import { dialogAudience, groupAudience } from 'engine/protocol/e2ee/audience';
 import { keyId, newKey, parseKey, selfKey } from 'engine/protocol/e2ee/chat-key';
 import { encodeGrant, grantInfo, openGrant, parseGrant } from 'engine/protocol/e2ee/grant';
@@ -18,6 +18,9 @@ import { encodeIdentity, keyOf, nameOf, parseIdentity } from 'engine/protocol/id
 import { messageContent, messageId } from 'engine/protocol/records';
 import { resolve } from 'engine/protocol/rules/resolve';
 import { KeyChanges } from 'engine/protocol/rules/key-changes';
+import type { WireMessage } from 'engine/protocol/wire';
+import { reasonOf } from 'engine/sync/e2ee/opener';
+import { messageOf } from 'engine/sync/reader';
 import { vectors } from '../../../support/vectors';
 
 const examples = vectors('e2ee');
@@ -168,6 +171,23 @@ test('messages are padded, encrypted byte for byte, and decrypted', () => {
 test('invalid messages are refused', () => {
   for (const vector of examples.refused)
     assert.throws(() => open(parse(unhex(vector.control)), keyIn(vector), contextOf(vector)), Malformed, vector.name);
+});
+
+test('a reader shows what the vectors say', () => {
+  const dialog = examples.readings;
+  const read = ({ msg_type, text, control }: any): [string, string?] => {
+    const message = messageOf({ msg_type, text, control: base64(unhex(control)) } as WireMessage);
+    if (!message.encrypted) return ['plain', message.text];
+    try {
+      return ['decrypted', open(parse(unhex(control)), keyIn(dialog), contextOf(dialog)).text];
+    } catch (e) {
+      return [reasonOf(e)];
+    }
+  };
+  for (const vector of dialog.cases) {
+    const [result, shown] = read(vector);
+    assert.deepEqual([result, shown], [vector.result, vector.shown], vector.name);
+  }
 });
 
 async function keysFor(user: any, vector: any): Promise<string[]> {

@@ -21,8 +21,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -189,6 +191,18 @@ final class MessageReader {
 
   /// @param joined the HLC timestamp at which the user became a member; 0 in a dialog
   private ReadMessage open(Message message, Keyring ring, long joined) {
+    boolean isRecent =
+        client.nowMs() - Hlc.physicalMs(Math.max(joined, message.hlc())) < WAITING_MS;
+    return open(
+        message, ring::key, isRecent ? Protection.Reason.WAITING : Protection.Reason.NO_KEY);
+  }
+
+  /// Applies the rules for a reader to a record.
+  ///
+  /// @param keys finds a chat key by its id
+  /// @param withoutKey why the message is unreadable if its key is missing
+  static ReadMessage open(
+      Message message, Function<Hash, Optional<ChatKey>> keys, Protection.Reason withoutKey) {
     if (!SealedControl.isIn(message) || !message.directive().erases().isEmpty()) {
       return plain(message);
     }
@@ -196,11 +210,9 @@ final class MessageReader {
     if (sealed == null) {
       return unreadable(message, SealedControl.whyNotParsed(message.control()));
     }
-    ChatKey key = ring.key(sealed.keyId()).orElse(null);
+    ChatKey key = keys.apply(sealed.keyId()).orElse(null);
     if (key == null) {
-      boolean isRecent =
-          client.nowMs() - Hlc.physicalMs(Math.max(joined, message.hlc())) < WAITING_MS;
-      return unreadable(message, isRecent ? Protection.Reason.WAITING : Protection.Reason.NO_KEY);
+      return unreadable(message, withoutKey);
     }
     try {
       Draft content = sealed.open(key, message.chat(), message.author());

@@ -43,12 +43,22 @@ public record FileRecord(
       throw new MalformedException("size", "must be 0 to " + Pieces.MAX_SIZE);
     }
     Message.checkChat(chat, kind, peer, signed.author());
+    Hash digest = Hash.of(Blake3.hash(content(chat, kind, peer, fileId, size)));
+    Hash key = Ids.file(signed.author(), signed.originTs(), digest);
+    return new FileRecord(chat, kind, peer, fileId, size, signed, digest, key);
+  }
+
+  private static byte[] content(
+      Hash chat, ChatKind kind, @Nullable Address peer, Hash fileId, long size) {
     ByteBuffer content = ByteBuffer.allocate(2 * Hash.LENGTH + 1 + Address.LENGTH + Long.BYTES);
     content.put(chat.view()).put((byte) kind.ordinal()).put(peer == null ? NO_PEER : peer.view());
     content.put(fileId.view()).putLong(size);
-    Hash digest = Hash.of(Blake3.hash(content.array()));
-    Hash key = Ids.file(signed.author(), signed.originTs(), digest);
-    return new FileRecord(chat, kind, peer, fileId, size, signed, digest, key);
+    return content.array();
+  }
+
+  @Override
+  public byte[] content() {
+    return content(chat, kind, peer, fileId, size);
   }
 
   public FileRef ref() {

@@ -35,9 +35,16 @@ public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) impleme
   }
 
   private static Hash digestOf(Bytes blob) {
-    ByteBuffer content = ByteBuffer.allocate(4 + blob.length());
-    content.putInt(blob.length()).put(blob.view());
-    return Hash.of(Blake3.hash(content.array()));
+    return Hash.of(Blake3.hash(content(blob)));
+  }
+
+  private static byte[] content(Bytes blob) {
+    return ByteBuffer.allocate(4 + blob.length()).putInt(blob.length()).put(blob.view()).array();
+  }
+
+  @Override
+  public byte[] content() {
+    return content(blob);
   }
 
   public Version version() {

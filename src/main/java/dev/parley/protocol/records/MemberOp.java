@@ -71,7 +71,9 @@ public record MemberOp(
     if (type == OpType.CREATE) {
       checkCreator(chat, target, kind, nonce, signed.author());
     }
-    Hash digest = digest(chat, target, type, role, kind, nonce, titleUtf8, prev, terms);
+    Hash digest =
+        Hash.of(
+            Blake3.hash(content(chat, target, type, role, kind, nonce, titleUtf8, prev, terms)));
     Hash id = Ids.op(signed.author(), signed.originTs(), digest);
     return new MemberOp(
         chat, target, type, role, kind, nonce, title, List.copyOf(prev), terms, signed, digest, id);
@@ -140,7 +142,7 @@ public record MemberOp(
     }
   }
 
-  private static Hash digest(
+  private static byte[] content(
       Hash chat,
       Address target,
       OpType type,
@@ -160,7 +162,12 @@ public record MemberOp(
     content.putInt(title.length).put(title).put((byte) prev.size());
     prev.forEach(op -> content.put(op.view()));
     content.put(terms.bytes().view());
-    return Hash.of(Blake3.hash(content.array()));
+    return content.array();
+  }
+
+  @Override
+  public byte[] content() {
+    return content(chat, target, type, role, kind, nonce, Utf8.encode(title, "title"), prev, terms);
   }
 
   @Override

@@ -109,7 +109,7 @@ public final class Message implements SignedRecord, SignedMessage {
       Bytes control,
       Directive directive,
       Signed signed) {
-    Hash digest = digest(chat, kind, peer, type, text, control, directive);
+    Hash digest = Hash.of(Blake3.hash(content(chat, kind, peer, type, text, control, directive)));
     Hash id = Ids.message(signed.author(), signed.originTs(), digest);
     return new Message(chat, kind, peer, type, text, control, directive, signed, digest, id);
   }
@@ -156,7 +156,7 @@ public final class Message implements SignedRecord, SignedMessage {
     }
   }
 
-  private static Hash digest(
+  private static byte[] content(
       Hash chat,
       ChatKind kind,
       @Nullable Address peer,
@@ -180,7 +180,12 @@ public final class Message implements SignedRecord, SignedMessage {
     content.put(peer == null ? NO_PEER : peer.view()).put((byte) type);
     content.putInt(text.length).put(text);
     content.putInt(control.length()).put(control.view()).put(end);
-    return Hash.of(Blake3.hash(content.array()));
+    return content.array();
+  }
+
+  @Override
+  public byte[] content() {
+    return content(chat, kind, peer, type, text, control, directive);
   }
 
   @Override
@@ -262,7 +267,7 @@ public final class Message implements SignedRecord, SignedMessage {
   @Override
   public Hash digest() {
     if (digest == null) {
-      digest = digest(chat, kind, peer, type, text, control, directive);
+      digest = Hash.of(Blake3.hash(content()));
     }
     return digest;
   }

@@ -17,10 +17,17 @@ public record ReadMark(Hash chat, long position, Signed signed, Hash digest, Has
     if (position < 0) {
       throw new MalformedException("position", "is out of range");
     }
-    ByteBuffer content = ByteBuffer.allocate(Hash.LENGTH + 8);
-    content.put(chat.view()).putLong(position);
-    Hash digest = Hash.of(Blake3.hash(content.array()));
+    Hash digest = Hash.of(Blake3.hash(content(chat, position)));
     return new ReadMark(chat, position, signed, digest, Ids.read(chat, signed.author()));
+  }
+
+  private static byte[] content(Hash chat, long position) {
+    return ByteBuffer.allocate(Hash.LENGTH + Long.BYTES).put(chat.view()).putLong(position).array();
+  }
+
+  @Override
+  public byte[] content() {
+    return content(chat, position);
   }
 
   /// Whether the read position is not in the future, where it would mark later messages as read.

@@ -11,6 +11,9 @@ public sealed interface SignedRecord permits Message, MemberOp, Identity, ReadMa
   /// Author, signature, origin and HLC timestamp.
   Signed signed();
 
+  /// Encodes the content: the fields that the signature covers, in their fixed layout.
+  byte[] content();
+
   /// BLAKE3 of the content: the last line of the signing string.
   Hash digest();
 

@@ -46,13 +46,18 @@ public record Signal(Hash chat, @Nullable Address peer, Signed signed) {
     return Math.abs(signed.originTs() - nowMs) <= Limits.REQUEST_WINDOW_MS;
   }
 
-  /// The text that the author signs.
-  public byte[] signingString() {
+  /// Encodes the fields that the signature covers.
+  public byte[] content() {
     ByteBuffer content = ByteBuffer.allocate(Hash.LENGTH + Address.LENGTH).put(chat.view());
     if (peer != null) {
       content.put(peer.view());
     }
-    Hash digest = Hash.of(Blake3.hash(content.array()));
+    return content.array();
+  }
+
+  /// The text that the author signs.
+  public byte[] signingString() {
+    Hash digest = Hash.of(Blake3.hash(content()));
     return SigningString.ofKind(KIND, author(), signed.originTs(), signed.origin(), digest);
   }
 }

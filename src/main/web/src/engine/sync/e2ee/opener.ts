@@ -62,7 +62,8 @@ export class Opener {
   }
 }
 
-function reasonOf(e: unknown): Closed {
+/** Returns why a message could not be decrypted. */
+export function reasonOf(e: unknown): Closed {
   if (!(e instanceof Malformed)) throw e;
   if (!(e instanceof OtherVersion)) return 'damaged';
   return e.isNewer ? 'newer_version' : 'unavailable';

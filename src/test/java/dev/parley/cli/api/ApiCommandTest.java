@@ -7,6 +7,7 @@ import dev.parley.cli.InProcessCli.Result;
 import dev.parley.client.ClientTestNode;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -19,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -176,8 +178,45 @@ class ApiCommandTest {
     assertThat(new JsonObject(before).getJsonArray("signing_strings"))
         .hasSize(2)
         .contains(signed.err().strip());
-    assertThat(new JsonObject(whileKindIsCached).getJsonArray("signing_strings"))
-        .isEqualTo(new JsonObject(before).getJsonArray("signing_strings"));
+    assertThat(whileKindIsCached).isEqualTo(before);
+  }
+
+  @Test
+  void a_wrong_signature_shows_the_content_behind_each_signing_string() throws Exception {
+    JsonObject problem = sendWithWrongSignature("/groups/" + createChannel() + "/messages", "hi");
+
+    List<String> strings =
+        problem.getJsonArray("signing_strings").stream().map(String.class::cast).toList();
+    assertThat(problem.getJsonArray("signed_contents"))
+        .hasSize(2)
+        .map(hex -> Hash.of(Blake3.hash(HexFormat.of().parseHex((String) hex))).toHex())
+        .isEqualTo(strings.stream().map(text -> text.lines().toList().getLast()).toList());
+  }
+
+  @Test
+  void a_wrong_signature_shows_at_most_a_kibibyte_of_content() throws Exception {
+    Hash chat = createChannel();
+
+    JsonObject problem = sendWithWrongSignature("/groups/" + chat + "/messages", "x".repeat(5_000));
+
+    assertThat(problem.getJsonArray("signed_contents").getString(0))
+        .startsWith(chat.toHex())
+        .hasSize(2 * 1024);
+  }
+
+  private JsonObject sendWithWrongSignature(String path, String text) throws Exception {
+    String body = JsonObject.of("text", text).encode();
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node.url() + path));
+    api("POST", path, body, "--headers").lines().stream()
+        .map(line -> line.split(": ", 2))
+        .forEach(request::headers);
+    request
+        .setHeader("X-Sig", "01".repeat(64) + "00")
+        .POST(HttpRequest.BodyPublishers.ofString(body));
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      return new JsonObject(
+          http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body());
+    }
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
 import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.http.JsonTrees;
+import dev.parley.node.store.RecordFactory;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -19,6 +20,7 @@ import dev.parley.protocol.json.ApiJson;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.Signed;
 import dev.parley.protocol.records.SigningString;
 import io.vertx.core.json.JsonObject;
@@ -96,8 +98,8 @@ class EncryptionVectorsTest {
 
   @Test
   void removals_readers_and_states_follow_from_the_ops() {
-    Hash chat = hash(VECTORS.get("group_id"));
     for (JsonNode vector : all("groups")) {
+      Hash chat = hash((vector.has("group_id") ? vector : VECTORS).get("group_id"));
       List<MemberOp> ops = ops(vector.get("ops"), chat);
       List<MemberOp> roster = ops(vector.get("roster"), hash(VECTORS.get("roster_id")));
 
@@ -170,6 +172,41 @@ class EncryptionVectorsTest {
       assertThatThrownBy(() -> open(vector), vector.get("name").asText())
           .isInstanceOf(MalformedException.class);
     }
+  }
+
+  @Test
+  void a_reader_shows_what_the_vectors_say() {
+    JsonNode dialog = VECTORS.get("readings");
+    for (JsonNode vector : dialog.get("cases")) {
+      Message record =
+          Message.dialog(
+              address(dialog.get("peer")),
+              vector.get("msg_type").asInt(),
+              vector.get("text").asText(),
+              hex(vector.get("control")),
+              RecordFactory.signed(address(dialog.get("author")), 1));
+
+      ReadMessage read =
+          MessageReader.open(record, _ -> Optional.of(key(dialog)), Protection.Reason.WAITING);
+
+      assertThat(List.of(resultOf(read.protection()), read.message().text()))
+          .as(vector.get("name").asText())
+          .containsExactly(vector.get("result").asText(), vector.path("shown").asText());
+    }
+  }
+
+  private static String resultOf(Protection protection) {
+    return switch (protection) {
+      case Protection.None _ -> "plain";
+      case Protection.Encrypted _ -> "decrypted";
+      case Protection.Unreadable(Protection.Reason reason) ->
+          switch (reason) {
+            case DAMAGED -> "damaged";
+            case NEWER -> "newer_version";
+            case NO_KEY -> "unavailable";
+            case WAITING -> "waiting";
+          };
+    };
   }
 
   private static Draft open(JsonNode vector) {

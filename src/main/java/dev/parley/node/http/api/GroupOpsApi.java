@@ -11,10 +11,10 @@ import dev.parley.node.http.authentication.UserRateLimits;
 import dev.parley.node.http.request.Credentials;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.SigningInput;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.MemberOp;
-import dev.parley.protocol.records.SigningString;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -141,8 +141,7 @@ public final class GroupOpsApi {
     private static Future<OpResult> notSigned(MemberOp op) {
       String detail = "sig is not a valid signature of the op by X-User";
       return Future.succeededFuture(
-          OpResult.rejected(
-              op, HttpError.badSignature(detail, List.of(SigningString.ofRecord(op)))));
+          OpResult.rejected(op, HttpError.badSignature(detail, List.of(SigningInput.of(op)))));
     }
   }
 }

@@ -7,6 +7,7 @@ import dev.parley.node.http.authentication.Handlers.RecordParser;
 import dev.parley.node.http.request.Credentials;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.SigningInput;
 import dev.parley.node.http.server.Dispatcher;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.protocol.Address;
@@ -105,7 +106,7 @@ public final class Authenticator implements Dispatcher {
   private byte[] verifyRequest(HttpCall call, Credentials claimed) {
     byte[] text = signingString(call, claimed);
     if (!isSigned(claimed, text)) {
-      throw badSignature("request", List.of(text));
+      throw badSignature("request", List.of(SigningInput.of(text, call.body())));
     }
     return text;
   }
@@ -136,11 +137,11 @@ public final class Authenticator implements Dispatcher {
       tried.add(candidate);
     }
     throw claimed.isFresh()
-        ? badSignature("record", tried.stream().map(Candidate::signingString).toList())
+        ? badSignature("record", tried.stream().map(Candidate::signingInput).toList())
         : claimed.stale();
   }
 
-  private static HttpError badSignature(String subject, List<byte[]> expected) {
+  private static HttpError badSignature(String subject, List<SigningInput> expected) {
     return HttpError.badSignature(
         "X-Sig is not a valid signature of this " + subject + " by X-User", expected);
   }

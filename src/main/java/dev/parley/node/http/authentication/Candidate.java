@@ -2,8 +2,8 @@ package dev.parley.node.http.authentication;
 
 import dev.parley.crypto.Signatures;
 import dev.parley.node.http.request.Credentials;
+import dev.parley.node.http.request.SigningInput;
 import dev.parley.protocol.records.SignedRecord;
-import dev.parley.protocol.records.SigningString;
 import dev.parley.protocol.signal.Signal;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -13,15 +13,15 @@ import java.util.function.Supplier;
 public final class Candidate {
 
   private final BiPredicate<Signatures, Credentials> isSigned;
-  private final Supplier<byte[]> signingString;
+  private final Supplier<SigningInput> signingInput;
   private final Consumer<AuthenticatedCall> handler;
 
   private Candidate(
       BiPredicate<Signatures, Credentials> isSigned,
-      Supplier<byte[]> signingString,
+      Supplier<SigningInput> signingInput,
       Consumer<AuthenticatedCall> handler) {
     this.isSigned = isSigned;
-    this.signingString = signingString;
+    this.signingInput = signingInput;
     this.handler = handler;
   }
 
@@ -29,7 +29,7 @@ public final class Candidate {
     return new Candidate(
         (signatures, claimed) ->
             record.signed().equals(claimed.toSigned()) && signatures.verify(record),
-        () -> SigningString.ofRecord(record),
+        () -> SigningInput.of(record),
         handler);
   }
 
@@ -40,7 +40,7 @@ public final class Candidate {
             claimed.isFresh()
                 && signal.signed().equals(claimed.toSigned())
                 && signatures.verify(signal),
-        signal::signingString,
+        () -> SigningInput.of(signal.signingString(), signal.content()),
         handler);
   }
 
@@ -48,8 +48,8 @@ public final class Candidate {
     return isSigned.test(signatures, claimed);
   }
 
-  byte[] signingString() {
-    return signingString.get();
+  SigningInput signingInput() {
+    return signingInput.get();
   }
 
   Consumer<AuthenticatedCall> handler() {

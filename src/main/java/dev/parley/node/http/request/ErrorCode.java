@@ -16,7 +16,7 @@ public enum ErrorCode {
   UNSUPPORTED_SIG_VERSION(401, "The signature version is not supported"),
   NOT_MEMBER(403, "Only members may do this"),
   NOT_ADMIN(403, "Only admins may do this"),
-  NOT_INVITED(403, "This network is private"),
+  NOT_INVITED(403, "Not invited"),
   INVITATION_ENDED(403, "The invite link is not valid"),
   BLOCKED(403, "You are blocked at this node"),
   QUOTA_EXCEEDED(403, "Your storage is full"),

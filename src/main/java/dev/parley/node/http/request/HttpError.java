@@ -9,8 +9,10 @@ import dev.parley.node.bus.Refusal;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.codec.JsonWriter;
 import io.vertx.core.eventbus.ReplyException;
-import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// An error response. It has no stack trace, so it is cheap to throw.
@@ -22,16 +24,14 @@ public final class HttpError extends RuntimeException {
   private final @Nullable String field;
   private final int retryAfterSeconds;
 
-  /// The name of a further field of the response, and its entries; none if they are empty.
-  private final @Nullable String listName;
-
-  private final transient List<String> list;
+  /// Further fields of the response, by name.
+  private final transient Map<String, List<String>> lists;
 
   /// A machine-readable subcode of the error.
   private final @Nullable String reason;
 
   private HttpError(ErrorCode code, @Nullable String field, String detail, int retryAfterSeconds) {
-    this(code, field, detail, retryAfterSeconds, null, List.of(), null);
+    this(code, field, detail, retryAfterSeconds, Map.of(), null);
   }
 
   private HttpError(
@@ -39,21 +39,19 @@ public final class HttpError extends RuntimeException {
       @Nullable String field,
       String detail,
       int retryAfterSeconds,
-      @Nullable String listName,
-      List<String> list,
+      Map<String, List<String>> lists,
       @Nullable String reason) {
     super(detail, null, false, false);
     this.code = code;
     this.field = field;
     this.retryAfterSeconds = retryAfterSeconds;
-    this.listName = listName;
-    this.list = list;
+    this.lists = lists;
     this.reason = reason;
   }
 
   /// Returns a copy with a `reason`, a machine-readable subcode.
   public HttpError withReason(String word) {
-    return new HttpError(code, field, getMessage(), retryAfterSeconds, listName, list, word);
+    return new HttpError(code, field, getMessage(), retryAfterSeconds, lists, word);
   }
 
   public static HttpError because(ErrorCode code, String detail) {
@@ -109,20 +107,22 @@ public final class HttpError extends RuntimeException {
         null,
         detail,
         0,
-        "unseen",
-        refused.unseen().stream().map(Hash::toHex).toList(),
+        Map.of("unseen", refused.unseen().stream().map(Hash::toHex).toList()),
         null);
   }
 
   /// The error for a signature that does not verify.
   ///
-  /// @param expected the signing strings that would be accepted. They must derive from the request
-  ///   alone, since the caller is not authenticated. They are sorted, so that their order reveals
-  ///   nothing either.
-  public static HttpError badSignature(String detail, List<byte[]> expected) {
-    List<String> texts =
-        expected.stream().map(text -> new String(text, StandardCharsets.UTF_8)).sorted().toList();
-    return new HttpError(ErrorCode.BAD_SIGNATURE, null, detail, 0, "signing_strings", texts, null);
+  /// @param expected the inputs whose signature would be accepted. They must derive from the
+  ///   request alone, since the caller is not authenticated. They are sorted, so that their order
+  ///   reveals nothing either.
+  public static HttpError badSignature(String detail, List<SigningInput> expected) {
+    List<SigningInput> sorted =
+        expected.stream().sorted(Comparator.comparing(SigningInput::signingString)).toList();
+    Map<String, List<String>> lists = new TreeMap<>();
+    lists.put("signing_strings", sorted.stream().map(SigningInput::signingString).toList());
+    lists.put("signed_contents", sorted.stream().map(SigningInput::contentHex).toList());
+    return new HttpError(ErrorCode.BAD_SIGNATURE, null, detail, 0, lists, null);
   }
 
   /// The error for a message whose conditions do not hold.
@@ -133,8 +133,7 @@ public final class HttpError extends RuntimeException {
         null,
         detail,
         0,
-        "changed",
-        changed.stream().map(Object::toString).toList(),
+        Map.of("changed", changed.stream().map(Object::toString).toList()),
         null);
   }
 
@@ -323,16 +322,16 @@ public final class HttpError extends RuntimeException {
     return writeDetails(json);
   }
 
-  /// Writes the error's optional fields: its `reason`, and its list.
+  /// Writes the error's optional fields: its `reason`, and its lists.
   public JsonWriter writeDetails(JsonWriter json) {
     if (reason != null) {
       json.field("reason", reason);
     }
-    if (!list.isEmpty()) {
-      json.name(requireNonNull(listName)).array();
-      list.forEach(json::string);
+    lists.forEach((name, entries) -> {
+      json.name(name).array();
+      entries.forEach(json::string);
       json.endArray();
-    }
+    });
     return json;
   }
 

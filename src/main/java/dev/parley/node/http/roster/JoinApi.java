@@ -17,10 +17,10 @@ import dev.parley.node.http.authentication.Handlers;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.SigningInput;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.MemberOp;
-import dev.parley.protocol.records.SigningString;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,8 +64,7 @@ public final class JoinApi {
     for (MemberOp op : body.ops()) {
       if (!signatures.verify(op)) {
         throw HttpError.badSignature(
-            "sig is not a valid signature of the op by invitation",
-            List.of(SigningString.ofRecord(op)));
+            "sig is not a valid signature of the op by invitation", List.of(SigningInput.of(op)));
       }
     }
     Hash group = body.group() == null ? null : body.group().chat();
