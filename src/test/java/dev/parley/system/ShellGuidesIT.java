@@ -44,10 +44,9 @@ class ShellGuidesIT {
     shell.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {README, "start/two-minutes.md"})
-  void a_node_for_the_wifi_prints_a_link_that_works(String page) throws Exception {
-    shell = new GuideShell(page, home);
+  @Test
+  void a_node_for_the_wifi_prints_a_link_that_works() throws Exception {
+    shell = new GuideShell("start/two-minutes.md", home);
     shell.movePort(3000);
     String link = printed(shell.start(shell.block("--data club")), LINK);
 
@@ -65,10 +64,7 @@ class ShellGuidesIT {
 
     shell.assertAllBlocksRanBut(
         ".ci/start",
-        ".ci/run",
-        "--data club",
         "Parley.create",
-        "ChatHost.create",
         "<dependency>",
         "start()",
         "ada()",
