@@ -18,7 +18,7 @@ image:
   pullSecrets: []
 
 # The volume of each node. "" is the cluster's default storage class.
-# Kubernetes refuses a plain upgrade that changes storage or backups: see "Change the volumes" in the documentation.
+# Kubernetes refuses a plain upgrade that changes storage or backups: see "Change the persistent volumes" in the documentation.
 storage:
   size: 20Gi
   className: ""

@@ -48,7 +48,7 @@ disk_is_full() {
 server_is_gone() {
   chapter "The server is gone. $1"
   replace_machine server
-  if [[ $1 == 'With a backup' ]]; then
+  if [[ $1 == 'Recover from a backup' ]]; then
     # The node at home must not help.
     on home 'systemctl stop parley'
     cp -a "$work/elsewhere" "$work/server/srv/"
@@ -71,7 +71,7 @@ restore_was_forgotten() {
   cp "$work/keys.txt" "$work/server/root/"
   enter server 'apt-get -qq install ./parley_*.deb' chat.example.org ''
   shows 'NEW network.* https://chat.example.org/docs/run/disaster-recovery'
-  follow server "$(block disaster-recovery 'If you did not answer "restore"' && block disaster-recovery 'With only another node' | sed 1d)"
+  follow server "$(block disaster-recovery 'Discard a network created by mistake' && block disaster-recovery 'Recover from a replica' | sed 1d)"
   eventually doctor_says 'The network has one admin.*The root key was saved' --json
   eventually on server '! parley doctor | grep "no valid certificate"'
   exchange 'after the second attempt'

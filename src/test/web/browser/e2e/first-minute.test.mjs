@@ -30,7 +30,7 @@ test('the first screen says how to start a second node and how to invite other d
     ada.context().waitForEvent('page'),
     ada.getByRole('link', { name: 'Set up Parley for other devices' }).click(),
   ]);
-  await expect(guide.locator(':target')).toHaveText('Found a club');
+  await expect(guide.locator(':target')).toHaveText('Create a network');
   await guide.getByText('--http 0.0.0.0:3000').first().waitFor();
   await guide.close();
 

@@ -15,7 +15,7 @@ public final class VertxVersion {
   private static final String RESOURCE = "META-INF/vertx/vertx-version.txt";
   private static final Pattern NUMBERS = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)");
 
-  /// Why Parley cannot run with the Vert.x on the class path; null if it can.
+  /// Why Parley rejects the Vert.x on the class path, or null. An accepted version may be untested.
   public static final @Nullable String PROBLEM = problemWith(read());
 
   private VertxVersion() {}

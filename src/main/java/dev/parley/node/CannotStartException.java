@@ -26,7 +26,7 @@ public final class CannotStartException extends ParleyException {
     ACCESS,
     /// The network of the join link is unreachable, or refuses the link.
     JOIN_FAILED,
-    /// The application has a version of Vert.x that Parley does not support.
+    /// The application's Vert.x is older than 5.0.7, or is not 5.x.
     VERTX_VERSION,
     /// None of the other reasons; see the cause.
     OTHER

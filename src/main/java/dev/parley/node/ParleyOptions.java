@@ -19,7 +19,7 @@ public interface ParleyOptions {
 
   /// Returns the defaults, with all files below `data`.
   ///
-  /// @throws CannotStartException if Parley does not support the application's version of Vert.x
+  /// @throws CannotStartException if the application's Vert.x is older than 5.0.7, or is not 5.x
   static ParleyOptions at(Path data) {
     requireSupportedVertx();
     return NodeOptions.at(data);
@@ -29,7 +29,7 @@ public interface ParleyOptions {
   /// "chat", "http": {"port": 8080}}`. Files and environment variables are not read.
   ///
   /// @throws InvalidSettingException for an unknown name or an invalid value
-  /// @throws CannotStartException if Parley does not support the application's version of Vert.x
+  /// @throws CannotStartException if the application's Vert.x is older than 5.0.7, or is not 5.x
   static ParleyOptions fromJson(JsonObject json) {
     requireSupportedVertx();
     return NodeOptions.fromJson(json);

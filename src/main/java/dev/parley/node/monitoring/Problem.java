@@ -53,36 +53,36 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "HTTPS has no valid certificate",
         "Nobody can open the node's address until it has one. The first one takes about a"
             + " minute. If it fails, the cause is listed here too.",
-        "run/troubleshooting#the-node-gets-no-certificate"),
+        "run/troubleshooting#the-node-cannot-get-a-certificate"),
     CERTIFICATE_DNS(
         Level.WARNING,
         "DNS prevents a new certificate",
         "Correct the domain's records at your DNS provider. Then wait for the next attempt,"
             + " or restart the node to try sooner.",
-        "run/troubleshooting#the-node-gets-no-certificate"),
+        "run/troubleshooting#the-node-cannot-get-a-certificate"),
     CERTIFICATE_PORT(
         Level.WARNING,
         "The certificate authority does not reach this node",
         "Let TCP port 443 through every firewall and router, also that of your hosting"
             + " provider. Then wait for the next attempt, or restart the node to try sooner.",
-        "run/troubleshooting#the-node-gets-no-certificate"),
+        "run/troubleshooting#the-node-cannot-get-a-certificate"),
     CERTIFICATE_AUTHORITY(
         Level.WARNING,
         "The certificate authority issues no certificate",
         "An outage or a rate limit ends by itself, and the node tries again. Otherwise"
             + " check domain, https.acme_url, and that this machine can reach the internet.",
-        "run/troubleshooting#the-node-gets-no-certificate"),
+        "run/troubleshooting#the-node-cannot-get-a-certificate"),
     CERTIFICATE_FILES(
         Level.WARNING,
         "A certificate file cannot be used",
         "Correct the file, its permissions or the disk. The node tries again by itself.",
-        "run/troubleshooting#the-node-gets-no-certificate"),
+        "run/troubleshooting#the-node-cannot-get-a-certificate"),
     CERTIFICATE_EXPIRING(
         Level.WARNING,
         "The certificate expires soon",
         "If it is your own, replace its files: the node loads them without a restart."
             + " Otherwise fix what prevents the renewal, which is listed here too.",
-        "run/troubleshooting#the-node-gets-no-certificate"),
+        "run/troubleshooting#the-node-cannot-get-a-certificate"),
     RECORDS_MISSING(
         Level.WARNING,
         "Records that were stored are missing",
@@ -133,7 +133,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         Level.WARNING,
         "A bootstrap peer has an unexpected peer id",
         "Ask its operator. If the key was lost, replace the address with the new one.",
-        "run/network#a-bootstrap-node-that-has-lost-its-key"),
+        "run/network#restore-the-key-of-a-bootstrap-node"),
     CLOCK_DIFFERS(
         Level.WARNING,
         "This node's clock differs from others",

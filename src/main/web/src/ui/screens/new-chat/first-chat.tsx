@@ -79,7 +79,7 @@ function OnLocalNode(): JSX.Element {
     <Frame title={t('local.title')} text={t('local.text')}>
       <SecondNode />
       <small class="centered">
-        <a href="docs/start/two-minutes#found-a-club">{t('invite.found')}</a>
+        <a href="docs/start/two-minutes#create-a-network">{t('invite.found')}</a>
       </small>
     </Frame>
   );
