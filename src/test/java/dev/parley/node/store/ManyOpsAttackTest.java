@@ -70,10 +70,21 @@ class ManyOpsAttackTest {
         .isEqualTo(Refusal.TOO_MANY_OPS);
     assertThat(store.local(RecordFactory.dialog(mallory, ben, "hi", store.nowMs)).refusal())
         .isNull();
-    assertThat(flood(group(ben, 1))).isEqualTo(stored);
+    Address cleo = RecordFactory.user(4);
+    roster.accepted(roster.add(root, cleo, Role.MEMBER, Terms.NONE));
+    assertThat(flood(group(cleo, 1))).isEqualTo(stored);
 
     store.nowMs += Hlc.DAY_MS;
     assertThat(flood(group(mallory, 3))).isBetween(850, 900);
+  }
+
+  @Test
+  void an_admin_of_the_network_has_no_daily_allowance() {
+    ScriptedGroup group = group(ben, 1);
+
+    for (int i = 0; i < 1_000; i++) {
+      group.accepted(group.op(ben, OpType.SET_TITLE, ben, Role.MEMBER, PICTURE, group.heads()));
+    }
   }
 
   @Test

@@ -167,15 +167,14 @@ class QuotaAttackTest {
   }
 
   @Test
-  void removals_revocations_leaves_and_ops_of_the_roster_go_on() {
-    roster.accepted(roster.add(root, mallory, Role.ADMIN, NONE));
+  void removals_revocations_and_leaves_go_on() {
     group.accepted(group.add(mallory, ben, Role.MEMBER, NONE));
     group.accepted(group.add(mallory, user(9), Role.INVITATION, NONE));
     flood(_ -> text(mallory, 1));
     group.accepted(group.remove(mallory, ben, Role.MEMBER, List.of()));
     group.accepted(group.remove(mallory, user(9), Role.INVITATION, List.of()));
     group.accepted(group.remove(mallory, mallory, Role.MEMBER, List.of()));
-    roster.accepted(roster.add(mallory, user(10), Role.MEMBER, NONE));
+    roster.accepted(roster.remove(mallory, mallory, Role.MEMBER, List.of()));
   }
 
   @Test
