@@ -18,6 +18,7 @@ import { apiOf, newcomer } from './private-network';
 import { idle, until } from './wait.mjs';
 
 export const [server] = await privateNetwork(new Node('keys'));
+await server.keepMessagesFor(365);
 export const node = server.url;
 
 /** The network's admin, who also creates and changes the groups. */

@@ -164,6 +164,11 @@ export class Node {
     return parley('network', ...words, '--data', this.data, '--node', this.plainUrl);
   }
 
+  /** Sets the retention of this node's private network. */
+  keepMessagesFor(days) {
+    return quickCommand(['network', 'set', '--message-days', `${days}`, '--data', this.data, '--node', this.plainUrl]);
+  }
+
   /** Starts another node, which joins the network of this one. */
   async add(node) {
     const invite = ['network', 'invite', '--for-node', '--data', this.data, '--node', this.plainUrl];

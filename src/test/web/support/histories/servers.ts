@@ -12,7 +12,6 @@ import type { World } from './world';
 /** Nodes leave the records of the last ten seconds to gossip. */
 const LIVE_EDGE_MS = 11 * SECOND;
 const OPS_DOMAIN = 1;
-/** The default of a private network. */
 const MESSAGE_DAYS = 365;
 
 /**
@@ -66,6 +65,7 @@ export class Servers {
 
   async start(): Promise<void> {
     await privateNetwork(...this.nodes);
+    await this.nodes[0]!.keepMessagesFor(MESSAGE_DAYS);
     for (const node of this.nodes) Reflect.deleteProperty(node.keepPorts().settings, 'PARLEY_JOIN');
     this.lastWrite = this.world.clock.now();
   }

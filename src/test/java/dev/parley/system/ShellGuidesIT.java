@@ -22,8 +22,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// The commands of the guides work as they are printed, except for ports and placeholders. Those
 /// for the Debian package are run by the scripts in `src/test/deployment/debian`.
@@ -63,12 +61,7 @@ class ShellGuidesIT {
     urlOf(shell.start(shell.block("java -jar")));
 
     shell.assertAllBlocksRanBut(
-        ".ci/start",
-        "Parley.create",
-        "<dependency>",
-        "start()",
-        "ada()",
-        "kill -9");
+        ".ci/start", "Parley.create", "<dependency>", "start()", "ada()", "kill -9");
   }
 
   @Test

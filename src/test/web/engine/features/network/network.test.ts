@@ -326,12 +326,12 @@ test('a node that is no longer in its network says so, until it is back', async 
 test('a member is told of a shorter time, and her link works for colleagues only', async context => {
   const [ida, jon] = [await colleague('Ida'), await colleague('Jon')];
   const id = await ida.groups.create('group', 'Four', []);
-  context.after(() => admin.configure({ messageDays: 365 }));
+  context.after(() => admin.configure({ messageDays: 0 }));
 
   await admin.configure({ messageDays: 90 });
 
   await assert.rejects(ida.links.forNetwork(), { problem: { code: 'not_admin' } });
-  await eventually(() => assert.deepEqual(ida.network.value!.shortened, { from: 365, to: 90 }));
+  await eventually(() => assert.deepEqual(ida.network.value!.shortened, { from: 0, to: 90 }));
   ida.colleagues.dismissNotice();
   await until(() => !ida.network.value!.shortened, 'that the notice is gone');
   const link = await ida.links.forGroup(id);
@@ -480,8 +480,8 @@ test('attack: a node does not stay in under a second key, also if its link was r
   );
 });
 
-test('files stay as long as messages, also for ever', async context => {
-  context.after(() => admin.configure({ messageDays: 365 }));
+test('files stay as long as messages, also for ever', async () => {
+  await admin.configure({ messageDays: 365 });
   await until(() => ada.files.days.value === 365, 'a year');
 
   await admin.configure({ messageDays: 0 });

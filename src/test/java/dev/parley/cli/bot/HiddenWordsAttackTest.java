@@ -99,7 +99,7 @@ class HiddenWordsAttackTest {
 
     assertThat(updates())
         .map(update -> update.getJsonObject("message").getJsonObject("reply_to_message"))
-        .hasSize(3)
+        .hasSize(2)
         .allSatisfy(quoted ->
             assertThat(quoted.fieldNames()).containsExactly("message_id", "date", "chat", "from"));
   }

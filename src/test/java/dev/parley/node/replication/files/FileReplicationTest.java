@@ -128,6 +128,8 @@ class FileReplicationTest {
 
   @Test
   void withdrawn_expired_and_purged_files_free_their_space_on_all_nodes() throws IOException {
+    Terms year = Terms.NONE.with(Term.MESSAGE_DAYS, 365);
+    network.byRoot(OpType.CONFIGURE, network.root().address(), Role.MEMBER, year);
     SampleFile withdrawn = upload(1_040, Duration.ZERO);
     SampleFile expired = upload(2_064, Duration.ofDays(364));
     SampleFile purged = upload(3_088, Duration.ZERO);
