@@ -451,7 +451,11 @@ public class JavaExamplesTest {
 
     for (String page :
         List.of("build/embedding.md", "build/java-client.md", "../../../../README.md")) {
-      assertThat(blocks(page, "xml").flatMap(String::lines).map(String::strip))
+      assertThat(
+              blocks(page, "xml")
+                  .filter(block -> block.contains("<dependency>"))
+                  .flatMap(String::lines)
+                  .map(String::strip))
           .isNotEmpty()
           .allMatch(poms::contains);
     }

@@ -16,6 +16,7 @@ async function choose(page, text, item) {
 
 test('a user names and pins a friend, and writes a note', async ({ httpsNodes }) => {
   [a, b] = await httpsNodes.network('a', 'b');
+  await a.keepMessagesFor(365);
   ada = await firstAdmin(a, 'Ada');
   const { page } = ada;
   const ben = await join(await inviteFriend(page), 'Ben');
