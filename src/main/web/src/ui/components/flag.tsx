@@ -109,7 +109,7 @@ function Shaped({ shape, size, isLogo, children }: Frame & { children: Component
   );
 }
 
-const COLOURS = 16;
+const COLOURS = 12;
 
 /** A class that sets `--name-colour`. */
 export const colourClass = (address: string): string => `colour-${parseInt(address.slice(-2), 16) % COLOURS}`;

@@ -79,7 +79,9 @@ function OnLocalNode(): JSX.Element {
     <Frame title={t('local.title')} text={t('local.text')}>
       <SecondNode />
       <small class="centered">
-        <a href="docs/start/two-minutes#create-a-network">{t('invite.found')}</a>
+        <a href="docs/start/two-minutes#create-a-network" target="_blank" rel="noopener noreferrer">
+          {t('invite.found')}
+        </a>
       </small>
     </Frame>
   );

@@ -19,8 +19,8 @@ export function PeerCount(): JSX.Element | null {
   // The node itself is unreachable, which the banner below says.
   if (problem) return null;
   return (
-    <p class={count > 0 ? 'peer-count calm' : 'peer-count quiet'} role="status">
+    <small class={count > 0 ? 'peer-count calm' : 'peer-count'} role="status">
       {count > 0 ? t('local.peers', { count }) : t('local.noPeers')}
-    </p>
+    </small>
   );
 }
