@@ -138,8 +138,11 @@ test('a father answers for two siblings, of whom one is ill for a week', async (
   await confirm(ada, 'Send event');
   await press(ada, 'View event');
 
-  await button(ken.locator('.message'), 'Yes').click();
+  await ken.goBack();
+  const question = ken.getByRole('group', { name: /Are you coming/ });
+  await button(question, 'Yes').click();
   await expect(listed('Coming')).toHaveText(['Ken']);
+  await chatRow(ken, 'Crew').click();
   await press(ken, 'View event');
   await press(ken, /^Answer for children or guests/);
   await ken.getByLabel('Name of one child').fill('Leo');
@@ -148,8 +151,7 @@ test('a father answers for two siblings, of whom one is ill for a week', async (
   await ken.getByLabel('Name of one child').waitFor({ state: 'detached' });
   await ken.keyboard.press('Escape');
   await ken.locator('dialog[open]').waitFor({ state: 'detached' });
-  await ken.goBack();
-  const question = ken.getByRole('group', { name: /Are you coming/ });
+  await press(ken, 'Back');
   for (const child of ['Leo', 'Emma']) await answer(question, child, 'Yes');
   await expect(listed('Coming')).toHaveText(['Emma', 'Leo']);
 

@@ -412,7 +412,7 @@ test('a user who was removed or never admitted is told whom to ask, and no moder
   await press(stranger, 'New chat');
   await inspect(stranger, 'New group');
   for (const name of ['New group', /^Private group/]) await press(stranger, name);
-  await inspect(stranger, 'Choose people now');
+  await inspect(stranger, 'Continue');
   await force(stranger, { at: 'settings' });
   await inspect(stranger, 'Language');
 });

@@ -83,7 +83,7 @@ for (const team of Object.keys(TEAMS))
   }) => {
     const link = await copyLink(team, /tells anyone else to ask .?Ada/, /It only works for members of .?FC Riverside/);
     const parent = await open(browser, link);
-    await parent.getByText(/Ask .?Ada.? for an invite to .?FC Riverside/).waitFor();
+    await parent.getByText(/Ask .?Ada.? for an invite to /).waitFor();
 
     await parent.goto(linkAt(home, (await manage('invite')).trim()));
     await parent.getByLabel('Your name').fill(`Father of the ${team}`);

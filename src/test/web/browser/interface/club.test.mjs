@@ -94,7 +94,12 @@ test('the form of a private group suggests a second admin, and that of a team do
     await steps(inNetwork(), goTo({ at: 'create' }), press(/^Team or topic/), press('Continue'))(page);
     await page.getByLabel('Group name').waitFor();
     await expect(page.getByText('Second admin')).toHaveCount(0);
-    await steps(press('Back'), see('Choose people now'), press('Back'), press(/^Private group/))(page);
+    await steps(
+      press('Back'),
+      page => page.getByLabel('Search people').last().waitFor(),
+      press('Back'),
+      press(/^Private group/),
+    )(page);
     await page.getByRole('checkbox', { name: 'Ada Ferreira' }).check();
     await press('Continue')(page);
     await page.getByLabel('Group name').fill('Committee');

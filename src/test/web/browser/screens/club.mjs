@@ -124,7 +124,7 @@ export default [
   ['team link for an outsider', '?welcome#join=team', see('join this group automatically')],
   ['team link of a listed group', '?welcome#join=listed', see('on to your group')],
   ['team link for members only', '?welcome#join=members', see('for an invite to')],
-  ['team link with a poster', '', steps(inNetwork(), hasPoster, groupLink, see('once a club admin lets them in'))],
+  ['team link with a poster', '', steps(inNetwork(), hasPoster, groupLink, see('once one of its admins lets them in'))],
   [
     'team link without a poster',
     '',

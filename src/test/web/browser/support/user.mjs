@@ -48,7 +48,7 @@ export async function createGroup(page, title, ...members) {
 /** Resolves when the node has the user's name and sends events, and stays on the page where it was. */
 export async function connected(page) {
   await openAdvanced(page);
-  await page.getByText('Connected').waitFor();
+  await page.getByText('Connected', { exact: true }).waitFor();
   await page.evaluate(() => history.go(-2));
   await page.getByRole('heading', { name: 'Advanced' }).waitFor({ state: 'detached' });
 }
