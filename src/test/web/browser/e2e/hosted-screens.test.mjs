@@ -35,7 +35,7 @@ const FORBIDDEN = new RegExp(
   [
     'recovery|\\bwords\\b|passkey|passphrase|backup file|(lost|lose) (your|a) (phone|device)|phone is lost|new device',
     'invit|paste|add a bot|already a member|ask an admin',
-    'log out|leave hill school|change name|read receipts|server status|manage club|reported message|this club',
+    'log out|leave hill school|change name|read receipts|server status|administration|reported message|this community',
     'end-to-end|only (you|members)\\b.*\\b(read|see)|nobody else can|safety number|verif',
     'href=docs',
     'parley',

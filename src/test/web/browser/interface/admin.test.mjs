@@ -142,7 +142,7 @@ test('the link for a new node is made once, and can be turned off', ({ visit }) 
 test('the link of a report offers no purge of a message that the admin cannot read', ({ visit }) => {
   const id = 'ab'.repeat(32);
   return visit(`#purge=${id}&by=0x${'cd'.repeat(20)}`, {}, async page => {
-    await see('Only an admin of this club')(page);
+    await see('Only an admin of this community')(page);
     await inNetwork({ role: 'admin' })(page);
     await see('only the reporter’s word')(page);
     await expect(page.getByRole('dialog').getByRole('button', { name: 'Delete' })).toHaveCount(0);

@@ -112,11 +112,13 @@ test('the form of a private group suggests a second admin, and that of a team do
 
 test('the link to the club says what newcomers will see in the groups for everyone', ({ visit }) =>
   visit('', {}, async page => {
-    await steps(inNetwork({ role: 'admin' }), goTo({ at: 'begin' }), press('Invite people'))(page);
+    await steps(inNetwork({ role: 'admin' }), goTo({ at: 'begin' }), press('Invite people'), see('Manage links'))(page);
+    const note = page.getByRole('dialog').getByText('New members see earlier messages');
+    await expect(note).toHaveCount(0);
 
-    await expect(page.getByRole('dialog').locator('section', { hasText: 'Rowing club' }).last()).toContainText(
-      'New members see earlier messages',
-    );
+    await page.evaluate(() => window.parley.groups.setHistory(window.chatNamed('Rowing club'), true));
+
+    await expect(note).toBeVisible();
   }));
 
 test('an admin declines one person and approves all others', ({ visit }) =>

@@ -287,6 +287,6 @@ test('the row of another device leads to “I lost a device”', ({ visit }) =>
 
     await page.getByRole('dialog').getByRole('button', { name: 'I lost a device' }).click();
 
-    await expect(page.getByRole('button', { name: 'Lock out my other devices' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'I lost a device' })).toBeVisible();
     await expect(page.getByRole('dialog')).toHaveCount(0);
   }));
