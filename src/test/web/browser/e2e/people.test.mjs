@@ -126,7 +126,7 @@ test('the only admin appoints another one and leaves, and what she wrote stays',
   await frida.goto(home);
   for (const name of ['Settings', 'Advanced', /^Leave/]) await press(frida, name);
   await expect(frida.getByLabel('Delete everything I posted')).not.toBeChecked();
-  for (const name of [/General.*Choose a new admin/, /^Choose a new admin for /]) {
+  for (const name of [/General.*Choose a new admin/, /^Riverside Rowing.*Choose a new admin/]) {
     await press(frida, name);
     await frida.getByRole('checkbox', { name: 'Otto Lind' }).check();
     await press(frida, 'Make admin');

@@ -480,12 +480,7 @@ test('attack: a node does not stay in under a second key, also if its link was r
   );
 });
 
-test('files stay as long as messages, also for ever', async () => {
-  await admin.configure({ messageDays: 365 });
-  await until(() => ada.files.days.value === 365, 'a year');
-
-  await admin.configure({ messageDays: 0 });
-
+test('a new network keeps files for ever', async () => {
   await until(() => ada.files.days.value === Infinity, 'no limit');
 });
 

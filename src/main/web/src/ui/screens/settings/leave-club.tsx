@@ -54,7 +54,7 @@ function LeaveClub({ onClose }: { onClose: () => void }): JSX.Element {
       key={group?.id}
       icon={group ? 'group' : 'globe'}
       label={<bdi>{title}</bdi>}
-      detail={describeVacancy(group, successorIn(group))}
+      detail={describeVacancy(successorIn(group))}
       arrow
       onClick={() => present(close => <AppointAdmin title={title} group={group} onDone={reload} onClose={close} />)}
     />
@@ -90,10 +90,8 @@ function LeaveClub({ onClose }: { onClose: () => void }): JSX.Element {
   );
 }
 
-function describeVacancy(group: SoleAdminGroup | undefined, successor: Person | undefined): string {
-  if (successor) return t('leaveClub.successor', { name: nameOf(successor) });
-  return t(group ? 'leaveClub.appoint' : 'leaveClub.appoint.club');
-}
+const describeVacancy = (successor: Person | undefined): string =>
+  successor ? t('leaveClub.successor', { name: nameOf(successor) }) : t('leaveClub.appoint');
 
 interface AppointProps {
   title: string;

@@ -150,7 +150,8 @@ class FileReplicationTest {
           return allHold(2);
         });
 
-    passDays(2);
+    // The shorter retention takes effect after a week.
+    passDays(9);
     Writers.expireNow(vertx);
     await().until(() -> allHold(1));
 
