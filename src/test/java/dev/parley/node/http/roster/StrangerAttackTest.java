@@ -140,9 +140,9 @@ class StrangerAttackTest {
     }
   }
 
-  /// Masks the lines of a signing string that depend on the caller: user, time and digest.
+  /// Masks what depends on the caller: the user, the time, the digest and the content.
   private static String withoutCallersValues(Reply reply) {
-    return reply.body().replaceAll("0x\\p{XDigit}{40}|\\p{XDigit}{64}|\\d{13}", "…");
+    return reply.body().replaceAll("0x\\p{XDigit}{40}|\\p{XDigit}{64,}|\\d{13}", "…");
   }
 
   private HttpTestUser forger(Address claimed) {
