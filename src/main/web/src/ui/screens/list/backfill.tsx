@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { Strip } from '../../components/strip';
+import { lazy } from '../../components/lazy';
 import { useParley } from '../../shared/context';
-import { t } from '../../shared/texts';
-import { date } from '../../shared/time';
-import { DismissLink } from './dismiss-link';
+
+const FetchNotice = lazy(async () => (await import('./rare-notices')).FetchNotice);
+const MissingNotice = lazy(async () => (await import('./rare-notices')).MissingNotice);
 
 /** The delay before the backfill progress is shown, so that short fetches do not flash it. */
 const GRACE_MS = 1_500;
@@ -20,26 +20,11 @@ export function FetchProgress(): JSX.Element | null {
     const timer = isFetching ? setTimeout(() => setHasWaited(true), GRACE_MS) : undefined;
     return () => clearTimeout(timer);
   }, [isFetching]);
-  if (!isFetching || !hasWaited) return null;
-  const { done, of, reached } = fetching;
-  return (
-    <div class="fetch-progress">
-      <b>{t('backfill.title')}</b>
-      <small>{t('backfill.progress', { done, count: of, date: date(reached) })}</small>
-      <progress aria-label={t('backfill.title')} value={done} max={of} />
-    </div>
-  );
+  return isFetching && hasWaited ? <FetchNotice {...fetching} /> : null;
 }
 
 /** Says once that messages have expired before this device could fetch them. */
 export function MissingStrip(): JSX.Element | null {
-  const { backfill } = useParley();
-  const period = backfill.missing.value;
-  if (!period) return null;
-  const actions = <DismissLink label={t('ok')} onDismiss={() => backfill.dismissMissing()} />;
-  return (
-    <Strip icon="history" actions={actions}>
-      <b>{t('missing.period', { from: date(period.from), to: date(period.to) })}</b> {t('missing.period.text')}
-    </Strip>
-  );
+  const period = useParley().backfill.missing.value;
+  return period ? <MissingNotice from={period.from} to={period.to} /> : null;
 }

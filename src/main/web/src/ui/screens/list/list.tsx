@@ -16,7 +16,6 @@ import { go, route } from '../../shared/route';
 import { t } from '../../shared/texts';
 import { columns } from '../../shared/viewport';
 import { listedChats, listedRequests } from '../../widgets/messages/read-only';
-import { PeerCount } from '../../widgets/status/peer-count';
 import { FirstChat } from '../new-chat/lazy-first-chat';
 import { ChatList } from './chat-list';
 import { NetworkRows } from './club-rows';
@@ -24,6 +23,7 @@ import { useFocusReturn } from './focus';
 import { Notices } from './notices';
 import { closeView, endSearch, followRoute, openView, view } from './view';
 
+const PeerCount = lazy(async () => (await import('../../widgets/status/peer-count')).PeerCount);
 const Results = lazy(async () => (await import('./results')).Results);
 // The filters are bundled with the results, which avoids a layout shift when they appear.
 const Filters = lazy(async () => (await import('./results')).Filters);
